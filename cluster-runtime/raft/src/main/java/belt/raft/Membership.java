@@ -49,12 +49,29 @@ final class Membership {
                 return;
             }
             requireHearable(id, address);
+            requireNoAppender(id, deadline);
             var voting = new ArrayList<>(voters());
             voting.add(RaftPeer.newBuilder().setId(id.value()).setAddress(address).build());
             change(voting, deadline);
         } finally {
             changing.unlock();
         }
+    }
+
+    /// A leader that was elected in the middle of a removal keeps sending to the removed member. If that one were added
+    /// again, Ratis would fail, and refuse every further change in this term. So the term is ended.
+    private void requireNoAppender(NodeId id, Deadline deadline) {
+        if (division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
+                .noneMatch(each -> each.getId().getId().toStringUtf8().equals(id.value()))) {
+            return;
+        }
+        if (voters().size() > 1) {
+            handOver(deadline);
+        } else {
+            calls.transferLeadership(null, deadline.left()); // steps down
+        }
+        throw new BeltException.Conflict(
+                RaftProblem.CHANGED_MEANWHILE, "node " + id + " is added by the next leader");
     }
 
     /// An evicted peer is accepted again once it was reset, not earlier: with the higher term that it has stored it would

@@ -22,6 +22,7 @@ import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
 import org.apache.ratis.protocol.exceptions.SetConfigurationException;
 import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
 
 /// Requests to the Raft server of this process, without a network client.
 final class RatisCalls {
@@ -69,7 +70,7 @@ final class RatisCalls {
                                         client, server.getId(), group, call, change)));
     }
 
-    void transferLeadership(RaftPeerId target, Duration timeout) {
+    void transferLeadership(@Nullable RaftPeerId target, Duration timeout) {
         await(
                 "handing the leadership to " + target,
                 timeout,

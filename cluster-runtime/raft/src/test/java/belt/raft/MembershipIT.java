@@ -13,6 +13,7 @@ import belt.store.TxResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +72,55 @@ class MembershipIT {
             group.awaitSame();
             assertThat(back.snapshot()).isEqualTo(third.snapshot());
             assertThat(back.events).doesNotContain("removed");
+        }
+    }
+
+    @Test
+    void aManagerReturnsWhoseRemovalWasFinishedByTheNextLeader() throws Exception {
+        var slow =
+                new RaftSettings.Elections(
+                        Duration.ofMillis(1500),
+                        Duration.ofSeconds(2),
+                        Duration.ofMillis(100),
+                        Duration.ofMillis(300));
+        try (TestGroup group = TestGroup.of(3, directory, each -> each.withElections(slow))) {
+            TestManager first = group.get(0);
+            TestManager third = group.get(2);
+            third.close();
+            group.get(1).close(); // the leader has not noticed that when it begins
+            assertThatThrownBy(() -> first.node().removeMember(third.id(), Duration.ofMillis(500)))
+                    .isInstanceOf(BeltException.class);
+            first.close();
+            group.restart(0);
+            group.restart(1);
+            repeated(group, leader -> leader.removeMember(third.id(), TestManager.TIMEOUT));
+
+            RaftNode.wipe(third.settings.directory());
+            group.managers.set(2, new TestManager(third.settings).start(StartMode.JOIN));
+            repeated(
+                    group,
+                    leader ->
+                            leader.addMember(
+                                    third.id(),
+                                    third.settings.member().address(),
+                                    TestManager.TIMEOUT));
+            assertThat(group.leader().node().peers()).hasSize(2);
+        }
+    }
+
+    /// As the daemon repeats changes of the membership.
+    private static void repeated(TestGroup group, Consumer<RaftNode> change)
+            throws InterruptedException {
+        Deadline deadline = Deadline.in(TestManager.TIMEOUT);
+        while (true) {
+            try {
+                change.accept(group.leader().node());
+                return;
+            } catch (BeltException e) {
+                if (!deadline.pause(Duration.ofMillis(200))) {
+                    throw e;
+                }
+            }
         }
     }
 
