@@ -19,8 +19,16 @@ final class CommandModules {
         String line = line(args);
         return new ModulePlan.Command(
                 "run " + args.find("cmd").orElse(line).lines().findFirst().orElse(""),
-                folder(args) + line,
+                folder(args) + withInput(args, line),
                 Optional.empty());
+    }
+
+    /// `printf` is part of the shell, so the text is in no process list.
+    private static String withInput(Arguments args, String line) {
+        String end = args.flag("stdin_add_newline").orElse(true) ? "\n" : "";
+        return args.find("stdin")
+                .map(text -> "printf %s " + quote(text + end) + " | {\n" + line + "\n}")
+                .orElse(line);
     }
 
     private static String folder(Arguments args) {

@@ -16,7 +16,7 @@ record Delegation(Map<String, HostState> hosts) {
         Path folder = task.inherited().playbookFolder();
         if (wanted.isEmpty() || wanted.get().equals(HostState.OMIT)) {
             return host.connection() instanceof LocalNode
-                    ? new LocalNode(folder)
+                    ? host.operatorsMachine(folder)
                     : host.connection();
         }
         HostState other = hosts.get(wanted.get());
@@ -24,7 +24,7 @@ record Delegation(Map<String, HostState> hosts) {
             return other.connection();
         }
         if (HostPattern.OPERATOR.contains(wanted.get())) {
-            return new LocalNode(folder);
+            return host.operatorsMachine(folder);
         }
         String hint = Nearest.hint(wanted.get(), hosts.keySet());
         throw task.place()

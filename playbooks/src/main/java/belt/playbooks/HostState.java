@@ -278,6 +278,11 @@ final class HostState {
                         : jobs.get(id));
     }
 
+    /// Where its tasks run that are delegated to `localhost`.
+    LocalNode operatorsMachine(Path directory) {
+        return new LocalNode(directory, environment);
+    }
+
     /// What a task finds on the operator's machine.
     FileLookups lookups(Task task) {
         return FileLookups.of(task, environment);

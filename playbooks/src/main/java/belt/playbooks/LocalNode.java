@@ -37,8 +37,10 @@ import org.slf4j.LoggerFactory;
 /// folder is the working directory, and without `become` the operator's own account does everything.
 ///
 /// @param folder that of the playbook
+/// @param environment variables for its commands, beside those of this process
 /// @param root whether steps run as root
-record LocalNode(Path folder, boolean root) implements NodeConnection {
+record LocalNode(Path folder, Map<String, String> environment, boolean root)
+        implements NodeConnection {
     private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
     private static final Duration POLL = Duration.ofMillis(150);
     private static final int CONNECT_MILLIS = 2000;
@@ -46,13 +48,13 @@ record LocalNode(Path folder, boolean root) implements NodeConnection {
     private static final int LAST_LINES = 5;
     private static final Duration SHORT = Duration.ofMinutes(2);
 
-    LocalNode(Path folder) {
-        this(folder, false);
+    LocalNode(Path folder, Map<String, String> environment) {
+        this(folder, environment, false);
     }
 
     /// The same for steps that this account makes.
     LocalNode as(Actor actor) {
-        return new LocalNode(folder, actor.root());
+        return new LocalNode(folder, environment, actor.root());
     }
 
     @Override
@@ -87,7 +89,9 @@ record LocalNode(Path folder, boolean root) implements NodeConnection {
         words.addAll(List.of("/bin/sh", "-c", belt() + command.script()));
         long began = System.nanoTime();
         try {
-            Process process = new ProcessBuilder(words).directory(folder.toFile()).start();
+            var builder = new ProcessBuilder(words).directory(folder.toFile());
+            builder.environment().putAll(environment);
+            Process process = builder.start();
             try {
                 feed(process, command.stdin());
                 RemoteCommand.Sinks sinks = command.sinks();

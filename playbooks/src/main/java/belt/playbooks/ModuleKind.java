@@ -86,8 +86,16 @@ enum ModuleKind {
             "name "
                     + ModuleArgument.SERVICE_STATES
                     + " enabled:flag masked:flag daemon_reload:flag"),
-    COMMAND("command", true, "cmd|argv", "cmd argv chdir creates removes"),
-    SHELL("shell", true, "cmd", "cmd chdir creates removes executable"),
+    COMMAND(
+            "command",
+            true,
+            "cmd|argv",
+            "cmd argv chdir creates removes stdin stdin_add_newline:flag"),
+    SHELL(
+            "shell",
+            true,
+            "cmd",
+            "cmd chdir creates removes executable stdin stdin_add_newline:flag"),
     WAIT_FOR(
             "wait_for",
             false,

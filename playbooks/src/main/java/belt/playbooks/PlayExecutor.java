@@ -46,7 +46,9 @@ final class PlayExecutor {
                     batch,
                     host -> {
                         NodeConnection node =
-                                play.local() ? new LocalNode(play.folder()) : host.connection();
+                                play.local()
+                                        ? host.operatorsMachine(play.folder())
+                                        : host.connection();
                         host.learn(node.facts(), node);
                     });
         }

@@ -29,7 +29,7 @@ public final class PlayRunner {
     /// @param tags of the tasks to run; empty for all
     /// @param skipTags of the tasks to leave out
     /// @param inventory groups and variables of the nodes; null if they have none
-    /// @param environment that of belt, for `lookup('env', …)`
+    /// @param environment that of belt, for `lookup('env', …)` and for commands on the operator's machine
     /// @param parallel how many nodes at once
     /// @param stop checked between two tasks and while waiting
     /// @param wanted asked before each task, by its name, whether to run it
@@ -142,7 +142,9 @@ public final class PlayRunner {
             HostState known = operator.get();
             HostState here =
                     known == null
-                            ? new HostState(new LocalNode(playbook.folder()), options.extraVars())
+                            ? new HostState(
+                                    new LocalNode(playbook.folder(), options.environment()),
+                                    options.extraVars())
                             : known;
             all.put(OPERATOR, here);
             if (known == null) {

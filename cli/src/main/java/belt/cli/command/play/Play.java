@@ -31,6 +31,7 @@ import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.BundleCarrier;
 import belt.provision.step.StepRunner;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -156,7 +157,7 @@ final class Play implements Command {
                         words(call, tags),
                         words(call, skipTags),
                         known,
-                        call.io().env(),
+                        environment(call),
                         call.get(Globals.PARALLEL),
                         call.interrupts(),
                         wanted(call));
@@ -194,6 +195,16 @@ final class Play implements Command {
             sessions.values().forEach(SshSession::close);
         }
         return Exit.DONE;
+    }
+
+    /// A task on `localhost` finds `belt` although it is not installed, and that works on the same cluster.
+    private static Map<String, String> environment(Call call) {
+        var variables = new HashMap<>(call.io().env());
+        variables.computeIfPresent(
+                "PATH", (_, path) -> path + ":" + call.io().environment().home());
+        call.find(Globals.CONTEXT)
+                .ifPresent(name -> variables.put(Globals.CONTEXT.variable(), name));
+        return variables;
     }
 
     private Predicate<String> wanted(Call call) {
