@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,6 +45,10 @@ final class NodeLiveness {
     /// Descriptions on their way into the log.
     private final Map<NodeId, Action.DescribeNode> describing = new ConcurrentHashMap<>();
 
+    /// Nodes that have not come over from the former leader yet.
+    private final Set<NodeId> awaited = new HashSet<>();
+
+    private long lastArrival;
     private long lastCheck;
 
     NodeLiveness(Store store, Proposer proposer, DispatcherSettings settings) {
@@ -57,12 +62,14 @@ final class NodeLiveness {
     }
 
     void begin(long nowNanos, Duration period) {
+        lastArrival = nowNanos;
         lastCheck = nowNanos;
         store.read(view -> {
             for (Node node : view.nodes()) {
                 if (node.status().state() == NodeState.DOWN) {
                     downSince.put(node.id(), nowNanos);
                 } else {
+                    awaited.add(node.id());
                     // twice the time: the node must first notice that the leader has changed
                     lastSeen.put(
                             node.id(),
@@ -77,6 +84,9 @@ final class NodeLiveness {
     /// written, the stream is closed and the node reconnects.
     void connected(Node node, Message.Hello hello, NodeLink link, long nowNanos) {
         seen(node.id(), nowNanos);
+        if (awaited.remove(node.id())) {
+            lastArrival = nowNanos;
+        }
         var actions = new ArrayList<Action>();
         boolean proposed = proposedDown.remove(node.id());
         boolean returns = proposed || node.status().state() == NodeState.DOWN;
@@ -133,6 +143,7 @@ final class NodeLiveness {
 
     void forget(NodeId id) {
         lastSeen.remove(id);
+        awaited.remove(id);
         downSince.remove(id);
         proposedDown.remove(id);
     }
@@ -153,9 +164,12 @@ final class NodeLiveness {
         if (pause > LATE_NANOS) {
             LOG.warn("heartbeats were not checked for {} ms", Duration.ofNanos(pause).toMillis());
             lastSeen.replaceAll((_, seen) -> seen + pause);
+            lastArrival += pause;
         }
         lastCheck = nowNanos;
         long grace = period.multipliedBy(settings.graceBeats()).toNanos();
+        // thousands of handshakes take longer than the grace period: the others may be in the queue
+        boolean arriving = nowNanos - lastArrival < grace;
         List<Node> silent =
                 store.read(view ->
                         view.nodes().stream()
@@ -167,6 +181,7 @@ final class NodeLiveness {
                                                                 node.id(), _ -> nowNanos)
                                                 > grace)
                                 .filter(node -> !proposedDown.contains(node.id()))
+                                .filter(node -> !(arriving && awaited.contains(node.id())))
                                 .toList());
         for (Node node : silent) {
             String why =

@@ -12,6 +12,7 @@ import belt.model.NodeId;
 import belt.model.NodeState;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -93,6 +94,27 @@ class NodeLivenessTest {
         now += 10 * GRACE;
         liveness.check(now, PERIOD);
         assertThat(state()).isEqualTo(NodeState.READY);
+        beSilent();
+        assertThat(state()).isEqualTo(NodeState.DOWN);
+    }
+
+    @Test
+    void aNewLeaderWaitsForItsNodesAsLongAsTheyKeepArriving() {
+        NodeId last = cluster.join(Specs.node("last")).id();
+        List<NodeId> others =
+                IntStream.range(0, 60)
+                        .mapToObj(i -> cluster.join(Specs.node("n" + i)).id())
+                        .toList();
+        liveness.begin(now, PERIOD);
+        for (NodeId each : others) {
+            id = each;
+            greet();
+            now += CHECK;
+            liveness.check(now, PERIOD);
+        }
+        id = last;
+        assertThat(state()).isNotEqualTo(NodeState.DOWN);
+
         beSilent();
         assertThat(state()).isEqualTo(NodeState.DOWN);
     }
