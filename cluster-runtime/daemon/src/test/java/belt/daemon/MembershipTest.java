@@ -355,6 +355,61 @@ class MembershipTest {
     }
 
     @Test
+    void aDamagedForeignOrMissingLogIsRebuiltOnceTheOthersHaveALeader() throws Exception {
+        DaemonConfig ofOne = config("one");
+        DaemonConfig ofTwo = config("two");
+        DaemonConfig ofThree = config("three");
+        ClusterNode one = firstManager(ofOne);
+        ClusterNode two = join(one, ofOne.clusterPort(), ofTwo, Cluster::managerToken);
+        ClusterNode three = join(one, ofOne.clusterPort(), ofThree, Cluster::managerToken);
+        String kept = secret(one, "kept");
+        stop(three);
+        stop(two);
+        Path log = ManagerRole.folder(ofThree);
+        Path segment;
+        try (Stream<Path> files = Files.walk(log)) {
+            segment =
+                    files.filter(each -> each.getFileName().toString().startsWith("log_"))
+                            .findFirst()
+                            .orElseThrow();
+        }
+        byte[] damaged = Files.readAllBytes(segment);
+        damaged[40] ^= 1;
+        Files.write(segment, damaged);
+
+        ClusterNode again = start(ofThree);
+        again.resume();
+        assertThat(again.manager()).as("one of three managers is no majority").isEmpty();
+        assertThat(segment).hasBinaryContent(damaged);
+        start(ofTwo).resume();
+        stopOnceItHas(again, kept);
+
+        DaemonConfig foreign = config("foreign");
+        stop(firstManager(foreign));
+        Files.move(log, folder.resolve("first"));
+        Files.move(ManagerRole.folder(foreign), log);
+        again = start(ofThree);
+        again.resume();
+        stopOnceItHas(again, kept);
+
+        Files.move(log, folder.resolve("second"));
+        again = start(ofThree);
+        again.resume();
+        stopOnceItHas(again, kept);
+    }
+
+    private void stopOnceItHas(ClusterNode node, String file) throws InterruptedException {
+        eventually(
+                "it has the cluster's state",
+                () ->
+                        node.manager()
+                                .flatMap(role -> role.store().read(view -> view.file(file)))
+                                .isPresent());
+        assertThat(node.worker().orElseThrow().awaitSettled(TIMEOUT)).as("it votes").isTrue();
+        stop(node);
+    }
+
+    @Test
     void damagedBackupsAndMembersAreLeftAlone() throws Exception {
         ClusterNode node = start(config("one"));
         assertThatThrownBy(() -> node.restore(new byte[] {1, 2, 3}))

@@ -210,7 +210,15 @@ public final class ClusterNode implements AutoCloseable {
                 activeRole.reconnect("the role is worker now");
             }
             case RoleQuery.Removed _ -> LOG.info("node was removed from the cluster");
-            case null, default -> nodeRoles.resumeManager();
+            case null, default -> {
+                var self = new NodeId(identity.get().nodeId());
+                if (activeRole.agent().managers().stream()
+                        .allMatch(each -> each.nodeId().equals(self))) {
+                    nodeRoles.resumeManager();
+                } else {
+                    nodeRoles.resumeAmongOthers();
+                }
+            }
         }
     }
 
@@ -484,6 +492,10 @@ public final class ClusterNode implements AutoCloseable {
                     activeRole.renew();
                 }
             } else if (isManager && activeRole != null) {
+                if (nodeRoles.isLogLost() && !nodeRoles.rebuildLog(activeRole)) {
+                    activeRole.retry(() -> roleWanted(role));
+                    return;
+                }
                 if (manager().isEmpty()) {
                     nodeRoles.resumeManager();
                 }

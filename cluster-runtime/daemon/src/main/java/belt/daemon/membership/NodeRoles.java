@@ -9,6 +9,7 @@ import belt.raft.RaftNode;
 import belt.raft.RaftSettings;
 import belt.raft.StartMode;
 import belt.store.Store;
+import belt.store.StoreProblem;
 import belt.transport.EventLoops;
 import belt.transport.StreamClient;
 import belt.transport.StreamLimits;
@@ -18,6 +19,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A node's roles: every node is a worker, managers have the manager role too. Callers that start and stop roles must
 /// do so one at a time; reads are allowed from any thread.
@@ -25,6 +28,8 @@ public final class NodeRoles implements AutoCloseable {
     /// Creates the worker role; implemented by the node.
     public interface WorkerStart
             extends BiFunction<StreamClient, List<ManagerAddress>, WorkerRole> {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeRoles.class);
 
     private final Supplier<DaemonConfig> config;
     private final CurrentIdentity identity;
@@ -37,6 +42,7 @@ public final class NodeRoles implements AutoCloseable {
     private volatile @Nullable ManagerRole manager;
     private volatile @Nullable WorkerRole worker;
     private @Nullable NeighbourBundles neighbours;
+    private boolean logLost;
 
     /// @param config supplies the current configuration
     /// @param logKey supplies the key of the managers' log
@@ -93,6 +99,48 @@ public final class NodeRoles implements AutoCloseable {
         startManager(ManagerRole.hasState(config.get()) ? StartMode.RESTART : StartMode.JOIN);
     }
 
+    /// Resumes the log at the start of a manager that is not the only one. If the log is damaged or missing, the manager
+    /// role stays off until {@link #rebuildLog} succeeds.
+    void resumeAmongOthers() {
+        String loss = "this manager has no Raft log";
+        try {
+            if (ManagerRole.hasState(config.get())) {
+                startManager(StartMode.RESTART);
+                return;
+            }
+        } catch (BeltException e) {
+            if (e.code() != StoreProblem.DAMAGED) {
+                throw e;
+            }
+            loss = String.valueOf(e.getMessage());
+        }
+        logLost = true;
+        LOG.error("{}; it is rebuilt as soon as the other managers have a leader", loss);
+    }
+
+    boolean isLogLost() {
+        return logLost;
+    }
+
+    /// Begins with an empty log. The node leaves the Raft group first: a member that has forgotten what it acknowledged
+    /// could elect a leader that lacks it. Until the others have committed that, the old files stay.
+    ///
+    /// @return false if it has to be tried again
+    boolean rebuildLog(WorkerRole session) {
+        try {
+            if (!session.leaveRaft()) {
+                return false;
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+        LOG.info("rebuilding the Raft log from the leader");
+        wipeLog();
+        startManager(StartMode.JOIN);
+        return true;
+    }
+
     /// Writes a log with the content of a backup.
     public void restoreLog(Store content) {
         RaftNode.restore(settings(), content);
@@ -124,6 +172,7 @@ public final class NodeRoles implements AutoCloseable {
     /// Removes the log of an incomplete init or join.
     public void wipeLog() {
         RaftNode.wipe(ManagerRole.folder(config.get()));
+        logLost = false;
     }
 
     public void startWorker(List<ManagerAddress> known) {

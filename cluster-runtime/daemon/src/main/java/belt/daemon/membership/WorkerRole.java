@@ -196,22 +196,39 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
 
     // ---- leaving ----
 
+    /// Asks the leader to remove this node from the Raft group.
+    ///
+    /// @return whether it is no member any more
+    boolean leaveRaft() throws InterruptedException {
+        if (!agent.connected()) {
+            return false;
+        }
+        var answer = new CompletableFuture<String>();
+        raftLeft.set(answer);
+        agent.send(new Message.RaftLeave());
+        String error;
+        try {
+            error = answer.get(ANSWER.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException _) {
+            error = "no answer within " + ANSWER.toSeconds() + " s";
+        }
+        if (!error.isEmpty()) {
+            LOG.warn("node is still a member of the Raft group: {}", error);
+        }
+        return error.isEmpty();
+    }
+
+    /// Repeats something after a pause, unless this role has ended by then.
+    void retry(Runnable attempt) {
+        timer.after(RETRY, attempt);
+    }
+
     /// Notifies the leader and stops all tasks. If the leader cannot be notified, the node leaves anyway.
     ///
     /// @param asManager whether the node must be removed from the Raft group first
     public void leave(boolean asManager, Duration timeout) throws InterruptedException {
-        if (asManager && agent.connected()) {
-            var answer = new CompletableFuture<String>();
-            raftLeft.set(answer);
-            agent.send(new Message.RaftLeave());
-            try {
-                String error = answer.get(ANSWER.toSeconds(), TimeUnit.SECONDS);
-                if (!error.isEmpty()) {
-                    LOG.warn("node is still a member of the Raft group: {}", error);
-                }
-            } catch (ExecutionException | TimeoutException e) {
-                LOG.warn("node is still a member of the Raft group: no answer within {}", ANSWER);
-            }
+        if (asManager) {
+            leaveRaft();
         }
         agent.send(new Message.Leaving());
         agent.forgetTasks();
