@@ -123,9 +123,9 @@ final class PlanWorld implements AutoCloseable {
         write(folder, "old/.belt/active", "cluster: swarm2k\n");
         write(folder, "old/.belt/swarm2k/machine/machines/mg0/config.json", CONFIG);
         Files.createDirectories(folder.resolve("data"));
-        copy(
-                Path.of("../examples/monitor"),
-                Files.createDirectories(folder.resolve("examples/monitor")));
+        for (String example : List.of("examples/monitor", "examples/monitor-influxdb")) {
+            copy(Path.of("..", example), Files.createDirectories(folder.resolve(example)));
+        }
         var keys = new ClusterKeys(Workspace.find(folder).require("demo"), InstantSource.system());
         FakeApi api = FakeApi.start(keys.operatorCa());
         run.env.put("BELT_API_PORT", Integer.toString(api.port()));

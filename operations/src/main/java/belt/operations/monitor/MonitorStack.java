@@ -26,9 +26,10 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/// The stack `monitor`: Prometheus and Grafana, from the compose file that ships with belt. It gets a certificate that
-/// only reads and a random password, which are made once and kept in the cluster's folder.
+/// The stack `monitor`: Grafana with Prometheus or with InfluxDB and Telegraf, from compose files that ship with belt.
+/// Its certificate, which only reads, and its random passwords are made once and kept in the cluster's folder.
 public final class MonitorStack {
     /// The stack's name.
     public static final String NAME = "monitor";
@@ -36,6 +37,23 @@ public final class MonitorStack {
     /// Where the password of Grafana's user `admin` is kept, below the cluster's folder.
     public static final String PASSWORD = "monitor/password";
 
+    /// The cluster's label with the address to which the leader sends its figures.
+    public static final String PUSH_LABEL = "belt.influx-url";
+
+    /// What keeps the measurements.
+    public enum Database {
+        PROMETHEUS("examples/monitor/compose.yaml"),
+        INFLUXDB("examples/monitor-influxdb/compose.yaml");
+
+        private final String compose;
+
+        Database(String compose) {
+            this.compose = compose;
+        }
+    }
+
+    private static final String WRITE = ":8086/write?db=telegraf&u=belt_writer&p=";
+    private static final String WRITER = "monitor/influxdb-writer";
     private static final String CERTIFICATE = "monitor/cert.pem";
     private static final String KEY = "monitor/key.pem";
     private static final int MANAGERS = 3;
@@ -54,20 +72,14 @@ public final class MonitorStack {
     ///
     /// @param node the name of the node to run on
     /// @param port of Grafana on that node
-    public StackSpec spec(String node, int port) {
-        Path compose =
-                clusterContext
-                        .invocation()
-                        .environment()
-                        .home()
-                        .resolve("examples/monitor/compose.yaml");
-        var values = new LinkedHashMap<String, String>(secrets());
+    public StackSpec spec(Database database, String node, int port) {
+        Path compose = clusterContext.invocation().environment().home().resolve(database.compose);
+        var values =
+                new LinkedHashMap<String, String>(
+                        database == Database.PROMETHEUS ? forPrometheus() : forInfluxDb(node));
+        values.put("BELT_MONITOR_PASSWORD", kept(PASSWORD, password()));
         values.put("BELT_MONITOR_NODE", node);
         values.put("BELT_MONITOR_PORT", Integer.toString(port));
-        List<String> managers = managers();
-        for (int i = 0; i < MANAGERS; i++) {
-            values.put("BELT_MANAGER_" + (i + 1), managers.get(i % managers.size()));
-        }
         values.put("BELT_MONITOR_DIGEST", digest(compose, values));
         Environment environment = clusterContext.invocation().environment();
         for (Map.Entry<String, String> each : values.entrySet()) {
@@ -125,7 +137,39 @@ public final class MonitorStack {
                         "belt monitor up " + clusterContext.cluster().activeHost().orElse("NODE"));
     }
 
-    private Map<String, String> secrets() {
+    /// The address for the leader's figures once the stack has this database.
+    ///
+    /// @return empty if the present one stays; an empty text for none
+    public Optional<String> pushWith(Database database, String node) {
+        if (database == Database.PROMETHEUS) {
+            return pushWithout();
+        }
+        return Optional.of(
+                        "http://"
+                                + manager.requireNode(node).address()
+                                + WRITE
+                                + kept(WRITER, password()))
+                .filter(url -> !url.equals(pushUrl()));
+    }
+
+    /// The same without the stack. An address that the operator has set stays.
+    public Optional<String> pushWithout() {
+        return pushUrl().contains(WRITE) ? Optional.of("") : Optional.empty();
+    }
+
+    private String pushUrl() {
+        return manager.cluster().text("Spec", "Labels", PUSH_LABEL);
+    }
+
+    private Map<String, String> forInfluxDb(String node) {
+        var values = new LinkedHashMap<String, String>();
+        values.put("BELT_MONITOR_ADDRESS", manager.requireNode(node).address());
+        values.put("BELT_MONITOR_WRITER", kept(WRITER, password()));
+        values.put("BELT_MONITOR_READER", kept("monitor/influxdb-reader", password()));
+        return values;
+    }
+
+    private Map<String, String> forPrometheus() {
         Path folder = clusterContext.cluster().folder();
         var keys =
                 new ClusterKeys(
@@ -143,7 +187,10 @@ public final class MonitorStack {
         }
         values.put("BELT_MONITOR_KEY", kept(KEY, ""));
         values.put("BELT_MONITOR_CERT", kept(CERTIFICATE, made.getOrDefault("cert.pem", "")));
-        values.put("BELT_MONITOR_PASSWORD", kept(PASSWORD, password()));
+        List<String> managers = managers();
+        for (int i = 0; i < MANAGERS; i++) {
+            values.put("BELT_MANAGER_" + (i + 1), managers.get(i % managers.size()));
+        }
         return values;
     }
 

@@ -7,8 +7,6 @@ import belt.cli.command.Spec;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.monitor.MonitorStack;
-import belt.operations.stack.StackPlan;
-import belt.operations.stack.StackRun;
 
 /// `belt monitor down`.
 final class MonitorDown implements Command {
@@ -22,13 +20,8 @@ final class MonitorDown implements Command {
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
-            StackPlan plan = new MonitorStack(clusterContext, apis.manager().client()).removal();
-            if (call.planning()) {
-                plan.lines().forEach(call.out()::plan);
-            } else {
-                plan.lines().forEach(call.out()::say);
-                new StackRun(call.invocation(), apis).run(plan);
-            }
+            var monitor = new MonitorStack(clusterContext, apis.manager().client());
+            new MonitorChange(monitor.removal(), monitor.pushWithout()).run(call, apis);
             return Exit.DONE;
         }
     }

@@ -8,14 +8,12 @@ import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
 import belt.operations.invocation.RequestProblem;
+import belt.operations.monitor.MonitorStack;
 import java.util.regex.Pattern;
 
 /// `belt monitor push`: where the leader sends the cluster's figures.
 final class MonitorPush implements Command {
     private static final String OFF = "off";
-
-    /// The cluster's label that the leader reads.
-    private static final String LABEL = "belt.influx-url";
 
     private static final Pattern URL = Pattern.compile("https?://[^\\s/]+/\\S*");
 
@@ -39,28 +37,33 @@ final class MonitorPush implements Command {
     public int run(Call call) throws InterruptedException {
         try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
             ClusterClient client = apis.manager().client();
-            String now = client.cluster().text("Spec", "Labels", LABEL);
+            String now = client.cluster().text("Spec", "Labels", MonitorStack.PUSH_LABEL);
             if (call.arguments().isEmpty()) {
-                call.out().line(now.isEmpty() ? OFF : now);
+                call.out().line(now.isEmpty() ? OFF : shown(now));
                 return Exit.DONE;
             }
             String word = call.argument(0);
             String url = word.equals(OFF) ? "" : checked(word);
             if (call.planning()) {
-                String place = url.isEmpty() ? "nobody" : url;
-                call.out()
-                        .plan(
-                                (url.equals(now) ? "= cluster " : "~ cluster ")
-                                        + call.cluster().name()
-                                        + "  sends its figures to "
-                                        + place);
+                call.out().plan((url.equals(now) ? "= " : "~ ") + line(call, url));
             } else if (url.equals(now)) {
                 call.out().say("nothing to do");
             } else {
-                apis.changes(client).setClusterLabel(LABEL, url);
+                apis.changes(client).setClusterLabel(MonitorStack.PUSH_LABEL, url);
             }
             return Exit.DONE;
         }
+    }
+
+    static String line(Call call, String url) {
+        return "cluster "
+                + call.cluster().name()
+                + "  sends its figures to "
+                + (url.isEmpty() ? "nobody" : shown(url));
+    }
+
+    private static String shown(String url) {
+        return url.replaceAll("([?&]p=)[^&]*", "$1…");
     }
 
     private static String checked(String url) {

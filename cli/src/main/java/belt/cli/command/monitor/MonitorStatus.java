@@ -19,7 +19,7 @@ final class MonitorStatus implements Command {
         return Spec.of(
                         Spec.Group.OBSERVE,
                         "monitor status",
-                        "Show whether Prometheus and Grafana run")
+                        "Show whether the monitor's services run")
                 .example("belt monitor status", "its services; exit code 1 if one does not run");
     }
 

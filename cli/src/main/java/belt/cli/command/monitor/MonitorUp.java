@@ -11,7 +11,6 @@ import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.monitor.MonitorStack;
 import belt.operations.stack.StackPlan;
-import belt.operations.stack.StackRun;
 import belt.operations.stack.StackSpec;
 import belt.provider.Machine;
 import java.util.List;
@@ -22,6 +21,9 @@ final class MonitorUp implements Command {
 
     private final Opt<Integer> port =
             Opt.number("--port", "PORT").orElse(GRAFANA).help("Grafana's port on the node");
+    private final Opt<Boolean> influxDb =
+            Opt.flag("--influxdb")
+                    .help("InfluxDB in place of Prometheus, and Telegraf on every node");
     private final Opt<Boolean> detach = Opt.flag("-d, --detach").help("do not wait until it runs");
 
     @Override
@@ -31,11 +33,12 @@ final class MonitorUp implements Command {
                         "monitor up",
                         "Run Prometheus and Grafana on a node, with a dashboard of the cluster")
                 .arguments("NODE")
-                .options(port, detach)
+                .options(influxDb, port, detach)
                 .example("belt monitor up node4", "then open http://node4:3000")
+                .example("belt monitor up --influxdb node4", "with the load of each machine")
                 .example("belt monitor up --plan node4", "what would be made")
                 .note(
-                        "The compose file is examples/monitor/compose.yaml. Grafana's password is made at the first time and kept"
+                        "The compose files are in examples/monitor and examples/monitor-influxdb. Grafana's password is made at the first time and kept"
                                 + " in the cluster's folder.");
     }
 
@@ -45,14 +48,16 @@ final class MonitorUp implements Command {
         Machine node = NodeSelection.one(call.invocation(), call.argument(0));
         try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
             var monitor = new MonitorStack(clusterContext, apis.manager().client());
-            StackSpec wanted = monitor.spec(node.name(), call.get(port));
+            var database =
+                    call.has(influxDb)
+                            ? MonitorStack.Database.INFLUXDB
+                            : MonitorStack.Database.PROMETHEUS;
+            StackSpec wanted = monitor.spec(database, node.name(), call.get(port));
             StackPlan plan = monitor.plan(wanted);
+            new MonitorChange(plan, monitor.pushWith(database, node.name())).run(call, apis);
             if (call.planning()) {
-                plan.lines().forEach(call.out()::plan);
                 return Exit.DONE;
             }
-            plan.lines().forEach(call.out()::say);
-            new StackRun(call.invocation(), apis).run(plan);
             if (!call.has(detach)) {
                 new ConvergenceDisplay(call, apis)
                         .await(List.copyOf(wanted.services().keySet()), !plan.changes());
