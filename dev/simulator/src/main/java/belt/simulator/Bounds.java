@@ -9,6 +9,8 @@ final class Bounds {
     static final double CPU_MILLIS = 0.4;
     static final double LOG_BYTES = 200;
     static final double SPREAD = 1.20;
+    static final double WRITE_SECONDS = 3;
+    static final double NODES_SECONDS = 15;
 
     /// SwarmKit on this project's reference machine with 10,000 tasks on 1,000 agents (peer-scale).
     private record Peer(double cpuMillis, double logBytes, double seconds) {}
@@ -52,6 +54,21 @@ final class Bounds {
                         ratio,
                         SPREAD,
                         String.format(Locale.ROOT, "%.3f and %.3f ms", one, other)));
+    }
+
+    void failOver(List<FailOver> rounds) {
+        double[] writes = rounds.stream().mapToDouble(FailOver::writeSeconds).sorted().toArray();
+        time("a change is accepted, s", writes[writes.length / 2], WRITE_SECONDS, "median");
+        time(
+                "all nodes are back, s",
+                rounds.stream().mapToDouble(FailOver::nodesSeconds).max().orElseThrow(),
+                NODES_SECONDS,
+                "longest");
+    }
+
+    private void time(String what, double measured, double most, String which) {
+        held &= measured <= most;
+        lines.add(line(measured <= most ? "PASS" : "FAIL", what, measured, most, which));
     }
 
     private void bound(String what, double measured, double most, double peer) {

@@ -209,6 +209,49 @@ final class Cluster implements AutoCloseable {
                 after.managers().get(lead).residentBytes());
     }
 
+    /// Starts a service that stays.
+    void run(int tasks) throws IOException, InterruptedException, SimulationFailed {
+        ManagerApi api = leader().api();
+        String service = api.create("steady", tasks);
+        await("run", tasks, QUIET, () -> api.running(service));
+    }
+
+    /// Kills the leader, and starts it again once the cluster has recovered without it.
+    FailOver failOver() throws IOException, InterruptedException, SimulationFailed {
+        awaitQuiet();
+        ManagerProcess leader = leader();
+        List<ManagerApi> others =
+                managers.stream()
+                        .filter(each -> !each.equals(leader))
+                        .map(ManagerProcess::api)
+                        .toList();
+        FailOver measured = FailOver.measure(leader, others, nodes);
+        leader.restart();
+        long entries = others.getFirst().log().entries();
+        if (!Deadline.in(GONE).await(QUIET, () -> hasApplied(leader, entries))) {
+            throw new SimulationFailed("the former leader does not catch up\n" + leader.logTail());
+        }
+        return measured;
+    }
+
+    private static boolean hasApplied(ManagerProcess manager, long entries) {
+        try {
+            return manager.api().log().entries() >= entries;
+        } catch (IOException | SimulationFailed _) {
+            return false; // it is still starting
+        }
+    }
+
+    /// What shows an overload.
+    String steadiness() throws IOException, SimulationFailed {
+        return "term %d; %d of %d nodes are connected, %d sessions were lost"
+                .formatted(
+                        leader().api().term(),
+                        nodes.connected(),
+                        nodes.size(),
+                        nodes.sessions() - nodes.size());
+    }
+
     private interface Count {
         long now() throws IOException, SimulationFailed;
     }

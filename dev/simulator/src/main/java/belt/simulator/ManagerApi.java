@@ -83,6 +83,10 @@ public final class ManagerApi {
                 : -1;
     }
 
+    long term() throws IOException, SimulationFailed {
+        return number(member(http.send("GET", "/belt/v1/raft", ""), "Term"));
+    }
+
     public boolean leads() throws IOException, SimulationFailed {
         Json raft = http.send("GET", "/belt/v1/raft", "");
         return raft instanceof Json.Obj(var members)

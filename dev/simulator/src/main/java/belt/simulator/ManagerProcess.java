@@ -18,7 +18,8 @@ final class ManagerProcess implements AutoCloseable {
     private final String name;
     private final String host;
     private final Path folder;
-    private final Process process;
+    private final ProcessBuilder command;
+    private Process process;
     private final int clusterPort;
     private final ManagerApi api;
 
@@ -26,13 +27,15 @@ final class ManagerProcess implements AutoCloseable {
             String name,
             String host,
             Path folder,
-            Process process,
+            ProcessBuilder command,
             int clusterPort,
-            ManagerApi api) {
+            ManagerApi api)
+            throws IOException {
         this.name = name;
         this.host = host;
         this.folder = folder;
-        this.process = process;
+        this.command = command;
+        this.process = command.start();
         this.clusterPort = clusterPort;
         this.api = api;
     }
@@ -76,19 +79,32 @@ final class ManagerProcess implements AutoCloseable {
         var command =
                 new ProcessBuilder(List.of(beltd.toString(), "--config", config.toString()))
                         .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("log").toFile());
+                        .redirectOutput(
+                                ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()));
         command.environment().put("BELTD_JAVA_OPTS", java);
         var api = new ManagerApi(folder.resolve("run").resolve("docker.sock"));
-        var started = new ManagerProcess(name, host, folder, command.start(), clusterPort, api);
-        boolean up =
-                Deadline.in(START)
-                        .await(Duration.ofMillis(50), () -> api.answers() || !started.alive());
-        if (!up || !started.alive()) {
-            started.close();
-            throw new SimulationFailed(
-                    "manager " + name + " does not answer:\n" + started.logTail());
-        }
+        var started = new ManagerProcess(name, host, folder, command, clusterPort, api);
+        started.awaitApi();
         return started;
+    }
+
+    private void awaitApi() throws IOException, InterruptedException, SimulationFailed {
+        boolean up =
+                Deadline.in(START).await(Duration.ofMillis(50), () -> api.answers() || !alive());
+        if (!up || !alive()) {
+            close();
+            throw new SimulationFailed("manager " + name + " does not answer:\n" + logTail());
+        }
+    }
+
+    /// `kill -9`.
+    void kill() throws InterruptedException {
+        process.destroyForcibly().waitFor();
+    }
+
+    void restart() throws IOException, InterruptedException, SimulationFailed {
+        process = command.start();
+        awaitApi();
     }
 
     private static int freePort() throws IOException {

@@ -13,6 +13,7 @@ import java.util.List;
 /// @param warmups deployments between the cold one and the measured ones
 /// @param rounds measured deployments; the median counts
 /// @param joining whether to measure only how nodes join
+/// @param failOver whether to measure only how the cluster recovers from a killed leader
 /// @param scaling whether to compare 2,000 with 20,000 tasks and 100 with 2,000 agents instead
 /// @param idle how long to measure the idle cluster; zero = not at all
 /// @param beltd the start script of a node bundle
@@ -26,6 +27,7 @@ public record Options(
         int warmups,
         int rounds,
         boolean joining,
+        boolean failOver,
         boolean scaling,
         Duration idle,
         Path beltd,
@@ -44,6 +46,7 @@ public record Options(
               --warmups N      deployments after the cold one that are not counted (2)
               --rounds N       deployments that are counted; the median is reported (3)
               --joining        measure only how the nodes join, 500 at a time
+              --fail-over      kill the leader of three managers in each round, and measure the recovery
               --scaling        compare 2,000 with 20,000 tasks and 100 with 2,000 agents instead
               --idle SECONDS   how long to look at the idle cluster (10)
               --dir FOLDER     where the managers' state goes, on the disk to measure (/var/tmp)
@@ -81,6 +84,7 @@ public record Options(
         private int warmups = 2;
         private int rounds = 3;
         private boolean joining;
+        private boolean failOver;
         private boolean scaling;
         private Duration idle = Duration.ofSeconds(10);
         private Path beltd;
@@ -100,6 +104,10 @@ public record Options(
                 case "--warmups" -> warmups = number(word, left);
                 case "--rounds" -> rounds = Math.max(1, number(word, left));
                 case "--joining" -> joining = true;
+                case "--fail-over" -> {
+                    failOver = true;
+                    managers = 3;
+                }
                 case "--scaling" -> scaling = true;
                 case "--idle" -> idle = Duration.ofSeconds(number(word, left));
                 case "--dir" -> folder = Path.of(value(word, left));
@@ -118,6 +126,7 @@ public record Options(
                     warmups,
                     rounds,
                     joining,
+                    failOver,
                     scaling,
                     idle,
                     beltd,

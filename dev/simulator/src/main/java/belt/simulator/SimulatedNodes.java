@@ -33,6 +33,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Nodes in this process, each with its own key, certificate from joining, and stream. The agents are real; only the
 /// executor is not.
@@ -50,6 +51,7 @@ final class SimulatedNodes implements AutoCloseable {
     private final SharedTimer timer = new SharedTimer();
     private final InstantExecutor executor = new InstantExecutor();
     private final List<Agent> agents = Collections.synchronizedList(new ArrayList<>());
+    private final AtomicLong sessions = new AtomicLong();
     private final Queue<CertificateRequest> requests = new ArrayDeque<>();
 
     /// Makes the keys of the nodes that are to join, as each real node does on a machine of its own.
@@ -145,6 +147,7 @@ final class SimulatedNodes implements AutoCloseable {
                         new AgentListener() {
                             @Override
                             public void connected(belt.api.Message.Welcome message) {
+                                sessions.incrementAndGet();
                                 welcome.countDown();
                             }
                         },
@@ -170,6 +173,15 @@ final class SimulatedNodes implements AutoCloseable {
                 new EngineDescription("28.5.2", Map.of(), List.of()),
                 new NodeDescription.TlsInfo("", "", ""),
                 "simulated");
+    }
+
+    /// How many sessions the nodes have opened since the beginning.
+    long sessions() {
+        return sessions.get();
+    }
+
+    long connected() {
+        return agents.stream().filter(Agent::connected).count();
     }
 
     int size() {

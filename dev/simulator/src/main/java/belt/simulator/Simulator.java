@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The benchmark: real managers in processes of their own, nodes in this one.
 public final class Simulator {
@@ -35,9 +37,13 @@ public final class Simulator {
     private final PrintStream out;
     private final Bounds bounds = new Bounds();
 
+    /// The tasks of a deployment: as requested, or as many as the cluster takes.
+    private int fitting;
+
     private Simulator(Options options, PrintStream out) {
         this.options = options;
         this.out = out;
+        this.fitting = options.tasks();
     }
 
     public static void main(String[] args) throws InterruptedException {
@@ -88,6 +94,8 @@ public final class Simulator {
         try (Cluster cluster = Cluster.start(options)) {
             if (options.joining()) {
                 simulator.measureJoining(cluster);
+            } else if (options.failOver()) {
+                simulator.measureFailOver(cluster);
             } else {
                 simulator.measure(cluster);
             }
@@ -106,7 +114,7 @@ public final class Simulator {
         out.println(SyncRate.of(cluster.folder()));
         out.println();
         out.println(Deployment.HEADER);
-        show(cluster.deploy("cold", options.tasks()));
+        deployCold(cluster);
         warmUp(
                 cluster,
                 options.scaling()
@@ -115,11 +123,41 @@ public final class Simulator {
         if (options.scaling()) {
             scale(cluster);
         } else {
-            bounds.deployment(rounds(cluster, options.tasks()), options.managers());
+            bounds.deployment(rounds(cluster, fitting), options.managers());
         }
         out.println();
         idle(cluster, "at the end");
+        out.println(cluster.steadiness());
         out.println(SyncRate.of(cluster.folder()));
+    }
+
+    /// A deployment that is too large is repeated with the number that the refusal names, as an operator would.
+    private void deployCold(Cluster cluster)
+            throws IOException, InterruptedException, SimulationFailed {
+        try {
+            show(cluster.deploy("cold", fitting));
+        } catch (SimulationFailed e) {
+            Matcher offer =
+                    Pattern.compile("can have (\\d+), not").matcher(String.valueOf(e.getMessage()));
+            if (!offer.find()) {
+                throw e;
+            }
+            out.println("| " + e.getMessage() + " |");
+            fitting = Integer.parseInt(offer.group(1));
+            show(cluster.deploy("cold", fitting));
+        }
+    }
+
+    private void measureFailOver(Cluster cluster)
+            throws IOException, InterruptedException, SimulationFailed {
+        out.println(cluster.grow(options.agents()));
+        cluster.run(fitting);
+        var rounds = new ArrayList<FailOver>();
+        for (int i = 0; i < options.rounds(); i++) {
+            rounds.add(cluster.failOver());
+            out.println(rounds.getLast());
+        }
+        bounds.failOver(rounds);
     }
 
     private void measureJoining(Cluster cluster)
@@ -138,7 +176,7 @@ public final class Simulator {
     private void warmUp(Cluster cluster, int times)
             throws IOException, InterruptedException, SimulationFailed {
         for (int i = 0; i < times; i++) {
-            show(cluster.deploy("warm-up", options.tasks()));
+            show(cluster.deploy("warm-up", fitting));
         }
     }
 
@@ -154,15 +192,15 @@ public final class Simulator {
     }
 
     private void scale(Cluster cluster) throws IOException, InterruptedException, SimulationFailed {
-        Deployment fewAgents = rounds(cluster, options.tasks());
+        Deployment fewAgents = rounds(cluster, fitting);
         out.println("| " + cluster.grow(options.agents()) + " |");
         warmUp(cluster, AFTER_JOINING);
         Deployment manyTasks = rounds(cluster, MANY_TASKS);
         Deployment fewTasks = rounds(cluster, FEW_TASKS);
-        bounds.deployment(rounds(cluster, options.tasks()), options.managers());
+        bounds.deployment(rounds(cluster, fitting), options.managers());
         out.println("| " + cluster.grow(MANY_AGENTS) + " |");
         warmUp(cluster, AFTER_JOINING);
-        Deployment manyAgents = rounds(cluster, options.tasks());
+        Deployment manyAgents = rounds(cluster, fitting);
         bounds.spread(
                 FEW_TASKS + " and " + MANY_TASKS + " tasks",
                 fewTasks.cpuPerTask(),
