@@ -8,7 +8,7 @@ final class ForeignWords {
     private static final Map<String, String> COMMANDS =
             Map.ofEntries(
                     Map.entry("upgrade", "belt machine upgrade NODE"),
-                    Map.entry("drain", "belt node update --availability drain NODE"),
+                    Map.entry("drain", "belt node drain NODE"),
                     Map.entry("run", "belt service create IMAGE"),
                     Map.entry("ps", "belt service ps SERVICE"),
                     Map.entry("scale", "belt service scale SERVICE=2"),
@@ -24,7 +24,9 @@ final class ForeignWords {
                     Map.entry("swarm ls", "belt node ls"),
                     Map.entry("swarm node", "belt node ls"),
                     Map.entry("swarm ps", "belt node ps"),
-                    Map.entry("node drain", "belt node update --availability drain NODE"),
+                    Map.entry("swarm unlock", "belt --host MANAGER docker swarm unlock"),
+                    Map.entry("swarm unlock-key", "belt docker swarm unlock-key"),
+                    Map.entry("swarm update", "belt docker swarm update"),
                     Map.entry("cluster create", "belt cluster new NAME"),
                     // classic Swarm
                     Map.entry("swarm manage", "belt manage"),

@@ -127,6 +127,7 @@ class PlanTest {
                     swarm leave node2
                     swarm ca --rotate --detach
                     monitor up --detach node2
+                    monitor up --detach --influxdb node2
                     monitor down
                     monitor push http://192.0.2.9:8086/write?db=telegraf
                     operator create ada --role read
@@ -150,6 +151,7 @@ class PlanTest {
                     account rm work
                     down demo.yaml
                     node update --availability drain node2
+                    node drain node2
                     node promote node2
                     node demote node1
                     node rm node2

@@ -295,6 +295,10 @@ public final class FakeApi implements AutoCloseable {
                     path.endsWith("/probe")
                             ? FakeDoctor.paths()
                             : FakeDoctor.facts(node, isRepaired()));
+        } else if (path.equals("/tasks")
+                && String.valueOf(exchange.getRequestURI().getQuery())
+                        .matches(".*\"node\":\\W*n2\\W*(true)?\\W*")) {
+            reply(exchange, 200, "[]");
         } else if (answers.containsKey(path)) {
             reply(exchange, 200, answers.get(path));
         } else {

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 ///
 /// @param clusterContext the cluster
 /// @param apis its machines' APIs
-record Evacuation(ClusterContext clusterContext, Apis apis) {
+public record Evacuation(ClusterContext clusterContext, Apis apis) {
     /// The node label with the availability from before.
     static final String LABEL = "belt.evacuated";
 
@@ -60,6 +60,15 @@ record Evacuation(ClusterContext clusterContext, Apis apis) {
         } catch (BeltException | InterruptedException e) {
             end(nodes);
             throw e;
+        }
+    }
+
+    /// As {@link #begin}, and the nodes stay drained.
+    public void drain(List<NodeSummary> nodes) throws InterruptedException {
+        begin(nodes);
+        for (NodeSummary node : nodes) {
+            apis.changes(apis.manager().client())
+                    .changeNode(node.id(), spec -> spec.remove("Labels", LABEL));
         }
     }
 

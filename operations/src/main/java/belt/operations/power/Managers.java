@@ -187,6 +187,34 @@ public record Managers(Optional<List<NodeSummary>> nodes) {
                                 + ", and the cluster can decide nothing any more");
     }
 
+    /// How many failures of managers the cluster survives now, and while these machines are down. Empty if that is the
+    /// same.
+    public Optional<String> toleranceWithout(Set<String> machines) {
+        return tolerance(answeringWithout(machines), count());
+    }
+
+    /// The same for machines that cease to be managers.
+    public Optional<String> toleranceAfter(Set<String> leaving) {
+        return tolerance(
+                answeringWithout(leaving),
+                all().stream().filter(node -> !leaving.contains(node.hostname())).count());
+    }
+
+    private Optional<String> tolerance(long answering, long members) {
+        long now = answeringWithout(Set.of()) - (count() / 2 + 1);
+        long then = answering - (members / 2 + 1);
+        return now == then || then < 0
+                ? Optional.empty()
+                : Optional.of(
+                        "tolerance %d → %d: %s"
+                                .formatted(
+                                        now,
+                                        then,
+                                        then == 0
+                                                ? "the next failure of a manager stops all changes"
+                                                : "so many managers may fail"));
+    }
+
     /// The managers that do not answer the others.
     List<String> silent() {
         return all().stream()

@@ -57,10 +57,7 @@ final class Rm implements Command {
                         call.invocation(), clusterContext.cluster(), call.arguments(), all);
         if (call.planning()) {
             chosen.forEach(machine -> call.out().plan(line(machine, look)));
-            confirm(call, clusterContext.cluster().name(), chosen, chosen.size() == all.size());
-            if (chosen.size() < all.size()) {
-                nodes(call, clusterContext, chosen);
-            }
+            confirmed(call, chosen, chosen.size() == all.size());
             return Exit.DONE;
         }
         chosen.stream()
@@ -70,8 +67,7 @@ final class Rm implements Command {
                 .forEach(type ->
                         HostRequirements.of(type).requireNoBlocker(call.invocation(), type));
         boolean whole = chosen.size() == all.size();
-        confirm(call, clusterContext.cluster().name(), chosen, whole);
-        List<NodeSummary> nodes = whole ? List.of() : nodes(call, clusterContext, chosen);
+        List<NodeSummary> nodes = confirmed(call, chosen, whole);
         try (var _ = call.interrupts().during(call.again());
                 var _ = MachineOperations.lock(clusterContext, "rm");
                 Progress progress = call.progress("rm")) {
@@ -106,12 +102,16 @@ final class Rm implements Command {
         return Exit.DONE;
     }
 
-    /// The nodes to remove from the cluster: none if it has no quorum any more.
-    private static List<NodeSummary> nodes(
-            Call call, ClusterContext clusterContext, List<Machine> chosen)
+    /// Asks about the risks.
+    ///
+    /// @return the nodes to remove from the cluster: none if it has no quorum any more.
+    private static List<NodeSummary> confirmed(Call call, List<Machine> chosen, boolean whole)
             throws InterruptedException {
         Set<String> names = chosen.stream().map(Machine::name).collect(Collectors.toSet());
-        Managers managers = Managers.ofSome(call.invocation(), clusterContext.cluster());
+        Managers managers =
+                whole ? Managers.NONE : Managers.ofSome(call.invocation(), call.cluster());
+        managers.toleranceAfter(names).ifPresent(call.out()::say);
+        confirm(call, call.cluster().name(), chosen, whole);
         Optional<String> loss = managers.lossAfter(names);
         loss.ifPresent(what -> Risks.accept(call.invocation(), what, Risk.LOSE_QUORUM));
         return loss.isPresent() ? List.of() : managers.nodesOf(names);

@@ -15,6 +15,7 @@ public final class NodeCommands implements Catalog {
                 "node ps",
                 "node inspect",
                 "node update",
+                "node drain",
                 "node promote",
                 "node demote",
                 "node accept",
@@ -31,6 +32,7 @@ public final class NodeCommands implements Catalog {
             case "node ps" -> new NodePs();
             case "node inspect" -> new NodeInspect();
             case "node update" -> new NodeUpdate();
+            case "node drain" -> new NodeDrain();
             case "node promote" -> new NodeRole(true);
             case "node demote" -> new NodeRole(false);
             case "node accept" -> new NodeAccept();

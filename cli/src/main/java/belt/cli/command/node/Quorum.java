@@ -20,6 +20,7 @@ final class Quorum {
         }
         var managers = new Managers(Optional.of(client.nodes()));
         if (managers.count() > 1) { // the cluster itself refuses to lose its last manager
+            managers.toleranceAfter(Set.of(leaving.hostname())).ifPresent(call.out()::say);
             Optional<String> loss =
                     managers.lossAfter(Set.of(leaving.hostname()))
                             .map(what -> "without " + leaving.hostname() + " " + what);

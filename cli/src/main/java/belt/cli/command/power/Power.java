@@ -127,6 +127,7 @@ final class Power implements Command {
     private void confirm(Call call, List<Machine> machines, Managers managers, boolean whole) {
         Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
         if (change == PowerChange.STOP && !whole) {
+            managers.toleranceWithout(names).ifPresent(call.out()::say);
             managers.lossWithout(names)
                     .ifPresent(loss -> Risks.accept(call.invocation(), loss, Risk.LOSE_QUORUM));
         }

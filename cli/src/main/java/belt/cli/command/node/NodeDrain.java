@@ -1,0 +1,58 @@
+package belt.cli.command.node;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Exit;
+import belt.cli.command.Spec;
+import belt.client.NodeSummary;
+import belt.core.NameRanges;
+import belt.operations.api.Apis;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.power.Evacuation;
+import java.util.List;
+
+/// `belt node drain`.
+final class NodeDrain implements Command {
+    @Override
+    public Spec spec() {
+        return Spec.of(
+                        Spec.Group.NODES,
+                        "node drain",
+                        "Move the tasks off nodes, and wait until they run elsewhere")
+                .arguments("NODE…")
+                .example("belt node drain node2", "before its machine is switched off")
+                .example("belt node update --availability active node2", "it gets tasks again")
+                .note(
+                        "If a task cannot run elsewhere, or the wait is ended, the nodes get their availability back. belt node"
+                                + " update --availability drain neither waits nor looks.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
+        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
+            List<NodeSummary> nodes = NodeNames.require(call, apis.manager(), call.arguments());
+            if (call.planning()) {
+                nodes.forEach(node -> call.out().plan(line(node)));
+                return Exit.DONE;
+            }
+            List<String> names = nodes.stream().map(NodeSummary::hostname).toList();
+            call.out().say("waiting until the tasks of " + NameRanges.of(names) + " run elsewhere");
+            try (var _ = call.interrupts().during(call.again())) {
+                new Evacuation(clusterContext, apis).drain(nodes);
+            }
+            names.forEach(call.out()::line);
+            return Exit.DONE;
+        }
+    }
+
+    private static String line(NodeSummary node) {
+        return node.availability().equals("drain")
+                ? "= node " + node.hostname() + "  is drained"
+                : "~ node "
+                        + node.hostname()
+                        + "  availability "
+                        + node.availability()
+                        + " → drain";
+    }
+}
