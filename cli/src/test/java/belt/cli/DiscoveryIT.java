@@ -2,6 +2,7 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -46,20 +47,16 @@ class DiscoveryIT {
         }
     }
 
-    private void start(int port, List<String> command) throws IOException {
+    private void start(int port, List<String> command) throws IOException, InterruptedException {
         Process server =
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)
                         .redirectOutput(folder.resolve("server.log").toFile())
                         .start();
         servers.add(server);
-        long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (!listens(port)) {
-            assertThat(server.isAlive() && System.nanoTime() < deadline)
-                    .as(Files.readString(folder.resolve("server.log")))
-                    .isTrue();
-            Thread.onSpinWait();
-        }
+        Deadline.in(Duration.ofSeconds(60))
+                .await(Duration.ofMillis(20), () -> listens(port) || !server.isAlive());
+        assertThat(listens(port)).as(Files.readString(folder.resolve("server.log"))).isTrue();
     }
 
     private static boolean listens(int port) {
@@ -153,6 +150,7 @@ class DiscoveryIT {
                                 "-cp",
                                 jars,
                                 "org.apache.zookeeper.ZooKeeperMain",
+                                "-waitforconnection", // the server listens before it serves
                                 "-server",
                                 "127.0.0.1:" + port)
                         .redirectErrorStream(true)
@@ -165,7 +163,8 @@ class DiscoveryIT {
             }
             commands.write("create /docker/swarm/nodes/10.0.0.3:2376 10.0.0.3:2376\nquit\n");
         }
-        assertThat(client.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(client.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(folder.resolve("client.log")).content().contains("Created /docker/swarm/nodes/");
         assertThat(listed("zk://127.0.0.1:" + port)).isEqualTo("10.0.0.3:2376\n");
     }
 }

@@ -237,7 +237,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
         Machine machine = clusterContext.cluster().inventory().require(leader);
         onMachine(
                 machine,
-                RemoteCommand.of("read -r p _ </run/belt/beltd.child && kill -9 \"$p\"").root());
+                RemoteCommand.of("read -r p _ </run/belt/beltd.pid && kill -9 \"$p\"").root());
         long begun = System.nanoTime();
         boolean accepted =
                 Deadline.in(clusterContext.invocation().limits().timeout())
