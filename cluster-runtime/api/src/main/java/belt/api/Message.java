@@ -96,7 +96,10 @@ public sealed interface Message {
     ///
     /// @param code a stable word: `bad-token`, `not-leader`, `removed`, `version`, `busy`, `internal`, `refused`
     /// @param text for people, in Swarm's words where it has them
-    record Refusal(String code, String text) implements Message {}
+    record Refusal(String code, String text) implements Message {
+        /// The code for a renewal that the CA did not sign. Unlike the others it does not end a session.
+        public static final String NOT_SIGNED = "not-signed";
+    }
 
     /// @param cluster host:port for node streams
     /// @param api host:port of the Docker API; may be empty

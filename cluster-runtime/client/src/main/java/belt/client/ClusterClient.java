@@ -215,9 +215,14 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /// Begins to replace the cluster's CA; if that is in progress, it begins anew.
-    public void rotateCa() {
+    ///
+    /// @param given members of `CAConfig` that name the next CA; without any the cluster makes one
+    public void rotateCa(Map<String, Object> given) {
         String[] count = {"CAConfig", "ForceRotate"};
-        changeCluster(spec -> spec.put(spec.number(count) + 1, count));
+        changeCluster(spec -> {
+            given.forEach((name, value) -> spec.put(value, "CAConfig", name));
+            return spec.put(spec.number(count) + 1, count);
+        });
     }
 
     /// Changes the cluster's settings like {@link #changeNode} changes a node.

@@ -5,13 +5,30 @@ import java.util.List;
 /// Whether a node may run another task of a service.
 ///
 /// @param hostname the node's name
-/// @param reasons why not; none if it may
-public record NodeVerdict(String hostname, List<String> reasons) {
+/// @param obstacles none if it may
+public record NodeVerdict(String hostname, List<Obstacle> obstacles) {
     public NodeVerdict {
-        reasons = List.copyOf(reasons);
+        obstacles = List.copyOf(obstacles);
     }
 
+    /// @param summary the same for all nodes that fail a rule alike
+    /// @param evidence with the node's own values
+    /// @param change what lets it pass, to follow "if you"; may be empty
+    public record Obstacle(String summary, String evidence, String change) {}
+
     static NodeVerdict of(JsonObject verdict) {
-        return new NodeVerdict(verdict.text("Hostname"), verdict.texts("Reasons"));
+        return new NodeVerdict(
+                verdict.text("Hostname"),
+                verdict.objects("Obstacles").stream()
+                        .map(each ->
+                                new Obstacle(
+                                        each.text("Summary"),
+                                        each.text("Evidence"),
+                                        each.text("Change")))
+                        .toList());
+    }
+
+    public List<String> reasons() {
+        return obstacles.stream().map(Obstacle::evidence).toList();
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param workerToken join token of workers
 /// @param managerToken join token of managers
 /// @param rootCertificate the cluster CA in PEM
-/// @param rootKey its private key in PEM
+/// @param rootKey its private key in PEM; empty if only an external CA has it
 /// @param addressPool default address pools
 /// @param subnetSize prefix length of new networks
 /// @param dataPathPort VXLAN's UDP port
@@ -108,6 +108,19 @@ public record Cluster(
         return with(draft -> draft.rotation = other);
     }
 
+    /// Keeps the present root, with or without its key, and gives up a rotation.
+    public Cluster withRootKey(Secret key) {
+        return with(draft -> {
+            draft.rootKey = key;
+            draft.rotation = null;
+        });
+    }
+
+    /// Whether certificates are signed in another way than with the present root's stored key.
+    public boolean hasOtherSigner() {
+        return rotation != null || !spec.externalCas().isEmpty();
+    }
+
     public Cluster withLock(ManagerLock other) {
         return with(draft -> draft.lock = other);
     }
@@ -138,6 +151,7 @@ public record Cluster(
             draft.rootCertificate = ended.rootCertificate();
             draft.rootKey = ended.rootKey();
             draft.rotation = null;
+            draft.spec = spec.withExternalCas(spec.externalCasOf(ended.rootCertificate()));
         });
     }
 

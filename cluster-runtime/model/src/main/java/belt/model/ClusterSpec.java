@@ -1,6 +1,7 @@
 package belt.model;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,8 @@ public record ClusterSpec(
         Duration nodeCertExpiry,
         long forceRotate,
         @Nullable LogDriver taskLogDriver,
-        boolean autoLockManagers) {
+        boolean autoLockManagers,
+        List<ExternalCa> externalCas) {
     /// The spec that `swarm init` creates.
     public static final ClusterSpec DEFAULT =
             new ClusterSpec(
@@ -35,10 +37,12 @@ public record ClusterSpec(
                     Duration.ofDays(90),
                     0,
                     null,
-                    false);
+                    false,
+                    List.of());
 
     public ClusterSpec {
         labels = Map.copyOf(labels);
+        externalCas = List.copyOf(externalCas);
     }
 
     public ClusterSpec withLabels(Map<String, String> other) {
@@ -55,7 +59,8 @@ public record ClusterSpec(
                 nodeCertExpiry,
                 forceRotate,
                 taskLogDriver,
-                autoLockManagers);
+                autoLockManagers,
+                externalCas);
     }
 
     public ClusterSpec withForceRotate(long other) {
@@ -72,7 +77,8 @@ public record ClusterSpec(
                 nodeCertExpiry,
                 other,
                 taskLogDriver,
-                autoLockManagers);
+                autoLockManagers,
+                externalCas);
     }
 
     public ClusterSpec withTaskLogDriver(LogDriver other) {
@@ -89,7 +95,8 @@ public record ClusterSpec(
                 nodeCertExpiry,
                 forceRotate,
                 other,
-                autoLockManagers);
+                autoLockManagers,
+                externalCas);
     }
 
     public ClusterSpec withAutoLock(boolean other) {
@@ -106,6 +113,30 @@ public record ClusterSpec(
                 nodeCertExpiry,
                 forceRotate,
                 taskLogDriver,
+                other,
+                externalCas);
+    }
+
+    public ClusterSpec withExternalCas(List<ExternalCa> other) {
+        return new ClusterSpec(
+                name,
+                labels,
+                taskHistoryRetentionLimit,
+                snapshotInterval,
+                keepOldSnapshots,
+                logEntriesForSlowFollowers,
+                electionTick,
+                heartbeatTick,
+                heartbeatPeriod,
+                nodeCertExpiry,
+                forceRotate,
+                taskLogDriver,
+                autoLockManagers,
                 other);
+    }
+
+    /// The servers that sign for a root.
+    public List<ExternalCa> externalCasOf(String root) {
+        return externalCas.stream().filter(each -> each.rootCertificate().equals(root)).toList();
     }
 }

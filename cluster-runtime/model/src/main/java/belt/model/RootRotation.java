@@ -6,6 +6,6 @@ import belt.core.Secret;
 /// present root is trusted until every node has one.
 ///
 /// @param rootCertificate the new CA in PEM
-/// @param rootKey its private key in PEM
+/// @param rootKey its private key in PEM; empty if only an external CA has it
 /// @param crossSigned the new CA's key, certified by the present CA, in PEM
 public record RootRotation(String rootCertificate, Secret rootKey, String crossSigned) {}

@@ -11,24 +11,33 @@ import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
+import java.security.interfaces.RSAPrivateKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.Extensions;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.operator.ContentSigner;
+import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.RuntimeOperatorException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
 /// A root key with its certificate, which issues certificates. {@link ClusterCa} and {@link OperatorCa} decide their
 /// content. BouncyCastle only encodes the certificates.
@@ -51,12 +60,13 @@ final class Authority {
     private final AuthorityKeyIdentifier keyIdentifier;
     private final SecureRandom random = new SecureRandom();
 
-    private Authority(X509Certificate certificate, PrivateKey key, InstantSource clock) {
+    Authority(X509Certificate certificate, PrivateKey key, InstantSource clock) {
         this.certificate = certificate;
         this.key = key;
         this.clock = clock;
         this.issuer = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
-        this.keyIdentifier = extensions().createAuthorityKeyIdentifier(certificate.getPublicKey());
+        this.keyIdentifier =
+                new AuthorityKeyIdentifier(keyIdentifier(certificate).getKeyIdentifier());
     }
 
     static Authority create(String commonName, InstantSource clock) {
@@ -72,7 +82,7 @@ final class Authority {
                         name,
                         SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded()));
         try {
-            addCaExtensions(builder, keys.getPublic());
+            addCaExtensions(builder, extensions().createSubjectKeyIdentifier(keys.getPublic()));
             byte[] der = signed(builder, keys.getPrivate());
             return new Authority(Pem.certificate(der), keys.getPrivate(), clock);
         } catch (IOException e) {
@@ -106,7 +116,7 @@ final class Authority {
     }
 
     /// Certifies another authority's key: who trusts this root then accepts the certificates of that one too.
-    X509Certificate certify(Authority other) {
+    X509Certificate certify(X509Certificate other) {
         var now = clock.instant();
         var builder =
                 new X509v3CertificateBuilder(
@@ -114,11 +124,10 @@ final class Authority {
                         new BigInteger(SERIAL_BITS, random),
                         Date.from(now.minus(ROOT_BACKDATED)),
                         certificate.getNotAfter(),
-                        other.issuer,
-                        SubjectPublicKeyInfo.getInstance(
-                                other.certificate.getPublicKey().getEncoded()));
+                        X500Name.getInstance(other.getSubjectX500Principal().getEncoded()),
+                        SubjectPublicKeyInfo.getInstance(other.getPublicKey().getEncoded()));
         try {
-            addCaExtensions(builder, other.certificate.getPublicKey());
+            addCaExtensions(builder, keyIdentifier(other));
             builder.addExtension(Extension.authorityKeyIdentifier, false, keyIdentifier);
         } catch (IOException e) {
             throw new BeltException.Bug("cannot lay out a cross-signed certificate", e);
@@ -147,15 +156,47 @@ final class Authority {
         return new IssuedCertificate(Pem.block("CERTIFICATE", signed(builder, key)), until);
     }
 
-    private static void addCaExtensions(X509v3CertificateBuilder builder, PublicKey owner)
-            throws IOException {
+    /// A request to certify this authority's key, in PEM.
+    String request() {
+        try {
+            var constraints =
+                    new Extension(
+                            Extension.basicConstraints,
+                            true,
+                            new BasicConstraints(true).getEncoded());
+            return Pem.block(
+                    "CERTIFICATE REQUEST",
+                    new JcaPKCS10CertificationRequestBuilder(issuer, certificate.getPublicKey())
+                            .addAttribute(
+                                    PKCSObjectIdentifiers.pkcs_9_at_extensionRequest,
+                                    new Extensions(constraints))
+                            .build(signer(key))
+                            .getEncoded());
+        } catch (IOException | OperatorCreationException e) {
+            throw new BeltException.Bug("cannot sign with the CA's key", e);
+        }
+    }
+
+    /// The identifier that a root has: paths are built by it, and tools derive it in different ways.
+    private static SubjectKeyIdentifier keyIdentifier(X509Certificate root) {
+        byte[] given = root.getExtensionValue(Extension.subjectKeyIdentifier.getId());
+        return given == null
+                ? extensions().createSubjectKeyIdentifier(root.getPublicKey())
+                : SubjectKeyIdentifier.getInstance(ASN1OctetString.getInstance(given).getOctets());
+    }
+
+    private static ContentSigner signer(PrivateKey key) throws OperatorCreationException {
+        return key instanceof RSAPrivateKey
+                ? new JcaContentSignerBuilder("SHA256withRSA").build(key)
+                : new EcdsaSigner(key);
+    }
+
+    private static void addCaExtensions(
+            X509v3CertificateBuilder builder, SubjectKeyIdentifier owner) throws IOException {
         builder.addExtension(
                 Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
         builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
-        builder.addExtension(
-                Extension.subjectKeyIdentifier,
-                false,
-                extensions().createSubjectKeyIdentifier(owner));
+        builder.addExtension(Extension.subjectKeyIdentifier, false, owner);
     }
 
     private void addLeafExtensions(X509v3CertificateBuilder builder, Content content)
@@ -200,8 +241,8 @@ final class Authority {
 
     private static byte[] signed(X509v3CertificateBuilder builder, PrivateKey key) {
         try {
-            return builder.build(new EcdsaSigner(key)).getEncoded();
-        } catch (IOException | RuntimeOperatorException e) {
+            return builder.build(signer(key)).getEncoded();
+        } catch (IOException | OperatorCreationException | RuntimeOperatorException e) {
             throw new BeltException.Bug("cannot sign with the CA's key", e);
         }
     }

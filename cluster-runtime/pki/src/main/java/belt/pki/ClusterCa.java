@@ -8,12 +8,14 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.jspecify.annotations.Nullable;
 
 /// The cluster's CA, which issues the nodes' certificates. Its key is part of the replicated state, so every leader can
-/// sign. Thread-safe.
+/// sign, or an external CA has it. Thread-safe.
 public final class ClusterCa {
     /// The validity of a node's certificate if the cluster's configuration does not set one.
     public static final Duration DEFAULT_VALIDITY = Duration.ofDays(90);
@@ -24,7 +26,12 @@ public final class ClusterCa {
     private static final List<KeyPurposeId> PURPOSES =
             List.of(KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth);
 
-    private final Authority authority;
+    private final X509Certificate root;
+
+    /// Exactly one of the two is present.
+    private final @Nullable Authority authority;
+
+    private final @Nullable ExternalAuthority external;
 
     /// The root that this CA replaces; empty if it replaces none.
     private final String formerRootPem;
@@ -32,7 +39,18 @@ public final class ClusterCa {
     /// What follows each certificate that it issues.
     private final String intermediates;
 
-    private ClusterCa(Authority authority, String formerRootPem, String intermediates) {
+    private ClusterCa(Authority authority) {
+        this(authority.certificate(), authority, null, "", "");
+    }
+
+    private ClusterCa(
+            X509Certificate root,
+            @Nullable Authority authority,
+            @Nullable ExternalAuthority external,
+            String formerRootPem,
+            String intermediates) {
+        this.root = root;
+        this.external = external;
         this.authority = authority;
         this.formerRootPem = formerRootPem;
         this.intermediates = intermediates;
@@ -40,14 +58,21 @@ public final class ClusterCa {
 
     /// A new CA: ECDSA P-256, self-signed, 20 years.
     public static ClusterCa create(InstantSource clock) {
-        return new ClusterCa(Authority.create(NAME, clock), "", "");
+        return new ClusterCa(Authority.create(NAME, clock));
     }
 
     /// A CA from its two texts.
     ///
-    /// @throws BeltException.InvalidInput `pki.ca-rejected` or `pki.certificate-unreadable`
+    /// @throws BeltException.InvalidInput `pki.ca-rejected`
     public static ClusterCa of(String rootPem, Secret keyPem, InstantSource clock) {
-        return new ClusterCa(Authority.of(rootPem, keyPem, clock), "", "");
+        X509Certificate root = Pem.certificates(CaFiles.root(rootPem)).getFirst();
+        return new ClusterCa(new Authority(root, CaFiles.key(keyPem, root), clock));
+    }
+
+    /// A CA whose key the cluster does not use. The signer decides how long certificates are valid.
+    public static ClusterCa external(String rootPem, ExternalSigner signer, InstantSource clock) {
+        X509Certificate root = Pem.certificates(rootPem).getFirst();
+        return new ClusterCa(root, null, new ExternalAuthority(root, signer, clock), "", "");
     }
 
     /// This CA while it replaces another one. Its certificates are followed by the cross-signed one and the former
@@ -56,24 +81,37 @@ public final class ClusterCa {
     /// @param former the root that nodes trust until now
     /// @param crossSigned what {@link #crossSign} of the former CA returned
     public ClusterCa replacing(String former, String crossSigned) {
-        return new ClusterCa(authority, former, crossSigned + former);
+        return new ClusterCa(root, authority, external, former, crossSigned + former);
     }
 
     /// Certifies the key of the CA that is to replace this one.
     ///
     /// @return the certificate in PEM
     public String crossSign(ClusterCa next) {
-        return Pem.of(authority.certify(next.authority));
+        if (external == null) {
+            return Pem.of(local().certify(next.root));
+        }
+        if (next.authority == null) { // a request must be signed with the key that it names
+            throw new BeltException.InvalidInput(
+                    PkiProblem.CA_REJECTED,
+                    "rotating from one external CA to a different external CA is not supported:"
+                            + " rotate to a CA of the cluster in between");
+        }
+        return Pem.of(external.certify(next.authority));
+    }
+
+    private Authority local() {
+        return Objects.requireNonNull(authority, "the key is with an external CA");
     }
 
     /// The root certificate.
     public X509Certificate root() {
-        return authority.certificate();
+        return root;
     }
 
     /// The root in the exact form that is served, stored, and hashed into join tokens.
     public String rootPem() {
-        return Pem.of(authority.certificate());
+        return Pem.of(root);
     }
 
     /// The roots that a node with a certificate of this CA trusts: while it replaces another one, that one's root comes
@@ -84,7 +122,7 @@ public final class ClusterCa {
 
     /// The signing key, for the replicated state.
     public Secret keyPem() {
-        return authority.keyPem();
+        return local().keyPem();
     }
 
     /// Signs a certificate for a key.
@@ -100,10 +138,10 @@ public final class ClusterCa {
                         .addRDN(BCStyle.CN, member.nodeId())
                         .build();
         var issued =
-                authority.issue(
-                        key,
-                        new Authority.Content(subject, names(member, addresses), PURPOSES),
-                        validity);
+                local().issue(
+                                key,
+                                new Authority.Content(subject, names(member, addresses), PURPOSES),
+                                validity);
         return new IssuedCertificate(issued.pem() + intermediates, issued.notAfter());
     }
 
@@ -113,7 +151,11 @@ public final class ClusterCa {
     ///     signed by it
     public IssuedCertificate sign(
             String requestPem, Member member, List<String> addresses, Duration validity) {
-        return issue(SigningRequest.requireKey(requestPem), member, addresses, validity);
+        if (external == null) {
+            return issue(SigningRequest.requireKey(requestPem), member, addresses, validity);
+        }
+        IssuedCertificate issued = external.issue(requestPem, member, names(member, addresses));
+        return new IssuedCertificate(issued.pem() + intermediates, issued.notAfter());
     }
 
     /// Checks a request without signing it, so that a bad one is refused before anything is stored.

@@ -25,7 +25,9 @@ public enum PkiProblem implements ProblemCode {
             "pki.request-rejected", "Let the node make a new certificate request with a P-256 key"),
     CA_REJECTED(
             "pki.ca-rejected",
-            "Give a CA certificate together with its own ECDSA key (P-256, P-384 or P-521)"),
+            "Give one self-signed CA certificate, with its own key or with a server that signs for it"),
+    EXTERNAL_CA(
+            "pki.external-ca", "Check that the managers reach the external CA, and read its log"),
     CERTIFICATE_MISSING(
             "pki.certificate-missing",
             "Join the cluster first: this port is open to its members only"),

@@ -13,6 +13,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
 
 /// JSSE contexts for TLS with the JDK: for the Docker API's server and its clients.
 ///
@@ -26,14 +27,16 @@ public final class TlsContexts {
 
     /// A context with belt's own managers, for servers and for clients inside the cluster. Host names are not checked.
     public static SSLContext of(X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {
-        return context(keys, new TrustManager[] {trust});
+        return context(new TrustManager[] {trust}, keys);
     }
 
     /// A client that presents these credentials and accepts servers whose certificate one of the roots has signed. The
     /// JDK's own trust manager checks the server's name if the caller's HTTP library requests it.
     ///
+    /// @param credentials null to present none
     /// @param roots the operator CA, as in `certs/ca.pem`
-    public static SSLContext client(Credentials credentials, List<X509Certificate> roots) {
+    public static SSLContext client(
+            @Nullable Credentials credentials, List<X509Certificate> roots) {
         try {
             var store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
@@ -42,16 +45,18 @@ public final class TlsContexts {
             }
             var factory = TrustManagerFactory.getInstance("PKIX");
             factory.init(store);
-            return context(new CurrentKeyManager(() -> credentials), factory.getTrustManagers());
+            return credentials == null
+                    ? context(factory.getTrustManagers())
+                    : context(factory.getTrustManagers(), new CurrentKeyManager(() -> credentials));
         } catch (GeneralSecurityException | IOException e) {
             throw new BeltException.Bug("an empty key store in memory cannot fail", e);
         }
     }
 
-    private static SSLContext context(X509ExtendedKeyManager keys, TrustManager[] trust) {
+    private static SSLContext context(TrustManager[] trust, KeyManager... keys) {
         try {
             var context = SSLContext.getInstance(PROTOCOL);
-            context.init(new KeyManager[] {keys}, trust, new SecureRandom());
+            context.init(keys, trust, new SecureRandom());
             return context;
         } catch (GeneralSecurityException e) {
             throw new BeltException.Bug("this Java has no TLS 1.3", e);

@@ -77,7 +77,7 @@ public final class EntryCodec {
             case Action.PutCluster(var cluster, _) when !cluster.operators().isEmpty() ->
                     WITHOUT_HISTORY;
             case Action.PutCluster(var cluster, _) ->
-                    cluster.rotation() == null && cluster.lock() == null
+                    !cluster.hasOtherSigner() && cluster.lock() == null
                             ? WITHOUT_FILES
                             : WITHOUT_OPERATORS;
             case Action.RecordChange _ -> FORMAT;

@@ -112,7 +112,7 @@ final class SnapshotCodec {
         if (cluster != null && !cluster.operators().isEmpty()) {
             return WITHOUT_HISTORY;
         }
-        if (cluster != null && (cluster.rotation() != null || cluster.lock() != null)) {
+        if (cluster != null && (cluster.hasOtherSigner() || cluster.lock() != null)) {
             return WITHOUT_OPERATORS;
         }
         return !tables.networks().isEmpty()

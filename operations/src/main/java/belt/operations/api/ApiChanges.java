@@ -10,6 +10,7 @@ import belt.core.Secret;
 import belt.operations.state.Access;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /// Every change that operations make over a node's API. No other class calls the client's changing methods
@@ -39,8 +40,8 @@ public record ApiChanges(ClusterClient client, Access access) {
     }
 
     /// As {@link ClusterClient#rotateCa}.
-    public void rotateCa() {
-        changing("replace the cluster's CA").rotateCa();
+    public void rotateCa(Map<String, Object> given) {
+        changing("replace the cluster's CA").rotateCa(given);
     }
 
     /// As {@link ClusterClient#changeCluster}.

@@ -4,98 +4,63 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Out;
 import belt.cli.output.View;
 import belt.cli.term.Tint;
-import belt.client.ClusterClient;
 import belt.client.NodeVerdict;
-import belt.client.ServiceSummary;
-import belt.client.TaskSummary;
-import belt.core.Words;
 import belt.operations.api.Apis;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
+import belt.operations.why.Explainer;
+import belt.operations.why.Explanation;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 
-/// `belt why`: what keeps a service from being complete.
+/// `belt why`.
 final class Why implements Command {
-    private static final Set<String> FAILED = Set.of("failed", "rejected", "orphaned");
+    /// The others are in the data formats.
+    private static final int NODES_SHOWN = 10;
 
     @Override
     public Spec spec() {
-        return Spec.of(Spec.Group.SERVICES, "why", "Say why tasks of a service do not run")
-                .arguments("SERVICE")
-                .example("belt why web", "what its tasks wait for, and what each node lacks")
+        return Spec.of(Spec.Group.SERVICES, "why", "Say why tasks do not run, or a node gets none")
+                .arguments("TASK|SERVICE|NODE")
+                .example(
+                        "belt why web",
+                        "what its tasks wait for, what the nodes lack, the nearest miss")
+                .example("belt why web.2", "one task, and those that were in its slot before")
+                .example(
+                        "belt why node3",
+                        "why it is down, and which waiting tasks do not fit on it")
                 .unrecorded();
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
         try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient client = apis.manager().client();
-            ServiceSummary service = ServiceNames.require(client, call.argument(0));
-            List<TaskSummary> tasks = client.tasks(Map.of("service", List.of(service.id())));
-            List<TaskSummary> wanted =
-                    tasks.stream().filter(task -> task.desired().equals("running")).toList();
-            long running = wanted.stream().filter(TaskSummary::running).count();
-            long desired = Math.max(service.desired(), wanted.size());
-            call.out()
-                    .say(
-                            service.name()
-                                    + ": "
-                                    + running
-                                    + " of "
-                                    + Words.count(Math.toIntExact(desired), "task")
-                                    + (desired == 1 ? " runs" : " run"));
-            reasons(wanted).forEach(call.out()::say);
-            lastFailure(tasks).ifPresent(call.out()::say);
-            boolean waiting = wanted.stream().anyMatch(task -> task.nodeId().isEmpty());
-            if (waiting || wanted.size() < desired || call.out().structured()) {
-                call.out().list(view(), client.placement(service));
+            Explanation why = new Explainer(apis.manager().client()).explain(call.argument(0));
+            if (call.out().structured()) {
+                call.out().one(view(), why);
+            } else {
+                print(call.out(), why);
             }
-            boolean failed = tasks.stream().anyMatch(task -> FAILED.contains(task.state().word()));
-            call.out().next((failed ? "belt logs " : "belt service ps ") + service.name());
             return Exit.DONE;
         }
     }
 
-    /// One line for all tasks that do not run for the same reason.
-    private static List<String> reasons(List<TaskSummary> wanted) {
-        var counts = new LinkedHashMap<String, Integer>();
-        for (TaskSummary task : wanted) {
-            if (!task.running()) {
-                String error = task.state().error();
-                String why = error.isEmpty() ? task.state().message() : error;
-                String word = task.state().word();
-                counts.merge(
-                        why.isEmpty() || why.equals(word) ? word : word + ": " + why,
-                        1,
-                        Integer::sum);
-            }
+    private static void print(Out out, Explanation why) {
+        out.line(why.name() + ": " + why.state());
+        why.reasons().forEach(reason -> out.line("  " + reason));
+        if (!why.nodes().isEmpty()) {
+            out.line("");
+            out.list(nodes(), why.nodes().stream().limit(NODES_SHOWN).toList());
         }
-        return counts.entrySet().stream()
-                .map(each -> Words.count(each.getValue(), "task") + " " + each.getKey())
-                .toList();
+        if (why.nodes().size() > NODES_SHOWN) {
+            out.say("these are the nearest of " + why.nodes().size() + " nodes; -o json has all");
+        }
+        out.next(why.next());
     }
 
-    private static Optional<String> lastFailure(List<TaskSummary> tasks) {
-        List<TaskSummary> failed =
-                tasks.stream().filter(task -> FAILED.contains(task.state().word())).toList();
-        return failed.stream()
-                .max(Comparator.<TaskSummary, Instant>comparing(task -> task.state().since()))
-                .map(last ->
-                        Words.count(failed.size(), "task")
-                                + " failed, the last at "
-                                + last.state().since().truncatedTo(ChronoUnit.SECONDS)
-                                + ": "
-                                + last.state().error());
-    }
-
-    private static View<NodeVerdict> view() {
+    private static View<NodeVerdict> nodes() {
         return View.<NodeVerdict>of("node", NodeVerdict::hostname)
                 .unsorted()
                 .column("NODE", NodeVerdict::hostname)
@@ -105,7 +70,31 @@ final class Why implements Command {
                                 each.reasons().isEmpty()
                                         ? "yes"
                                         : "no: " + String.join("; ", each.reasons()))
-                .tinted(each -> each.reasons().isEmpty() ? Tint.GOOD : Tint.BAD)
-                .data(each -> Map.of("node", each.hostname(), "reasons", each.reasons()));
+                .tinted(each -> each.reasons().isEmpty() ? Tint.GOOD : Tint.BAD);
+    }
+
+    private static View<Explanation> view() {
+        return View.<Explanation>of("explanation", Explanation::name)
+                .column("NAME", Explanation::name)
+                .column("STATE", Explanation::state)
+                .column("REASONS", each -> String.join("; ", each.reasons()))
+                .data(Why::data);
+    }
+
+    private static Map<String, Object> data(Explanation why) {
+        var data = new LinkedHashMap<String, Object>();
+        data.put("of", why.kind());
+        data.put("name", why.name());
+        data.put("state", why.state());
+        data.put("reasons", why.reasons());
+        data.put(
+                "nodes",
+                why.nodes().stream()
+                        .map(each ->
+                                new TreeMap<>(
+                                        Map.of("node", each.hostname(), "reasons", each.reasons())))
+                        .toList());
+        data.put("next", why.next());
+        return data;
     }
 }

@@ -5,17 +5,22 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.problem.CliProblem;
 import belt.cli.term.Interrupts;
 import belt.client.ClusterClient;
+import belt.core.BeltException;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.join.CaRotation;
+import java.util.Map;
 
 /// `belt swarm ca`: the root certificate of the nodes' CA, and its replacement.
 final class Ca implements Command {
     private final Opt<Boolean> rotate = Opt.flag("--rotate").help("replace the CA");
     private final Opt<Boolean> detach =
             Opt.flag("-d, --detach").help("do not wait until all nodes have followed");
+
+    private final CaOptions own = new CaOptions();
 
     @Override
     public Spec spec() {
@@ -24,8 +29,12 @@ final class Ca implements Command {
                         "swarm ca",
                         "Print or replace the CA of the nodes' certificates")
                 .options(rotate, detach)
+                .options(own.opts())
                 .example("belt swarm ca", "the root certificate")
                 .example("belt swarm ca --rotate", "a new CA, and a new certificate for each node")
+                .example(
+                        "belt swarm ca --rotate --ca-cert ca.pem --ca-key ca-key.pem",
+                        "your own CA")
                 .note(
                         "Tasks and connections are not affected. The rotation waits for nodes that are down; belt node rm NODE"
                                 + " ends that. Afterwards there are new join tokens. The certificates of the Docker API are"
@@ -34,6 +43,12 @@ final class Ca implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        Map<String, Object> given = own.read(call);
+        if (!given.isEmpty() && !call.has(rotate)) {
+            throw new BeltException.InvalidInput(
+                            CliProblem.BAD_ARGUMENTS, "--ca-cert needs --rotate")
+                    .withRemedy(call.again("--rotate"));
+        }
         try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
             ClusterClient manager = apis.manager().client();
             if (!call.has(rotate)) {
@@ -50,7 +65,7 @@ final class Ca implements Command {
                                         + " nodes, new join tokens");
                 return Exit.DONE;
             }
-            apis.changes(manager).rotateCa();
+            apis.changes(manager).rotateCa(given);
             if (!call.has(detach)) {
                 await(call, apis);
             }

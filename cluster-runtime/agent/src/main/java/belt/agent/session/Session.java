@@ -292,7 +292,9 @@ public final class Session implements AutoCloseable {
                 case Message.Managers(var list) -> learn(list);
                 case Message.Refusal(var code, var text) -> {
                     host.received(message);
-                    end("refused (" + code + "): " + text);
+                    if (!code.equals(Message.Refusal.NOT_SIGNED)) {
+                        end("refused (" + code + "): " + text);
+                    }
                 }
                 default -> host.received(message);
             }

@@ -2,6 +2,7 @@ package belt.control.join;
 
 import belt.api.Message;
 import belt.api.Protocol;
+import belt.control.ca.CaLoader;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.core.BeltException;
 import belt.core.RandomId;
@@ -19,7 +20,6 @@ import belt.store.Action;
 import belt.store.Proposer;
 import belt.store.Store;
 import belt.store.TxResult;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -51,15 +51,16 @@ public final class CaServer {
             ManagerDirectory managers,
             Predicate<NodeId> votes,
             Secret logKey,
-            InstantSource clock) {
+            CaLoader cas) {
         this.votes = votes;
         this.logKey = role -> role == Role.MANAGER ? logKey : Secret.of("");
         this.store = store;
         this.proposer = proposer;
         this.managers = managers;
-        this.certificateSigner = new CertificateSigner(clock);
+        this.certificateSigner = new CertificateSigner(cas);
         this.tickets =
-                new TicketServer(store, proposer, managers, certificateSigner, this.logKey, clock);
+                new TicketServer(
+                        store, proposer, managers, certificateSigner, this.logKey, cas.clock());
     }
 
     /// Answers an unauthenticated peer that requests the root certificate.
@@ -115,9 +116,8 @@ public final class CaServer {
             // that completes all proposals of an entry sequentially
             issued =
                     certificateSigner.sign(cluster, role, id, request.request(), request.address());
-        } catch (BeltException.InvalidInput e) {
-            return done(
-                    new Message.Refusal("refused", e.getMessage() == null ? "" : e.getMessage()));
+        } catch (BeltException e) {
+            return done(CertificateSigner.refusal(e));
         }
         Action entry =
                 former.map(node ->
@@ -193,7 +193,7 @@ public final class CaServer {
                     role,
                     logKey.apply(role));
         } catch (BeltException e) {
-            return new Message.Refusal("refused", e.getMessage() == null ? "" : e.getMessage());
+            return new Message.Refusal(Message.Refusal.NOT_SIGNED, String.valueOf(e.getMessage()));
         }
     }
 

@@ -1,31 +1,30 @@
 package belt.control.join;
 
+import belt.api.Message;
+import belt.control.ca.CaLoader;
+import belt.core.BeltException;
 import belt.model.Cluster;
 import belt.model.NodeDescription.TlsInfo;
 import belt.model.NodeId;
 import belt.model.Role;
-import belt.model.RootRotation;
 import belt.pki.CertificateRole;
 import belt.pki.ClusterCa;
 import belt.pki.IssuedCertificate;
 import belt.pki.Member;
 import belt.pki.Pem;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// Signs nodes' certificates with the cluster's CA, which it caches in parsed form.
-public final class CertificateSigner {
-    private record LoadedCa(
-            String rootPem, @Nullable RootRotation rotation, ClusterCa ca, TlsInfo tls) {}
+final class CertificateSigner {
+    private record LoadedCa(Cluster cluster, ClusterCa ca, TlsInfo tls) {}
 
-    private final InstantSource clock;
+    private final CaLoader loader;
     private final AtomicReference<@Nullable LoadedCa> loaded = new AtomicReference<>();
 
-    CertificateSigner(InstantSource clock) {
-        this.clock = clock;
+    CertificateSigner(CaLoader loader) {
+        this.loader = loader;
     }
 
     /// @param request certificate request in PEM
@@ -61,29 +60,20 @@ public final class CertificateSigner {
 
     private LoadedCa loaded(Cluster cluster) {
         LoadedCa last = loaded.get();
-        if (last != null
-                && last.rootPem().equals(cluster.rootCertificate())
-                && Objects.equals(last.rotation(), cluster.rotation())) {
+        if (last != null && last.cluster().equals(cluster)) {
             return last;
         }
-        var ca = caOf(cluster, clock);
+        var ca = loader.issuing(cluster);
         String root = Pem.of(Pem.certificates(cluster.rootCertificate()));
-        var made =
-                new LoadedCa(
-                        cluster.rootCertificate(),
-                        cluster.rotation(),
-                        ca,
-                        TlsInfo.of(root, ca.root()));
+        var made = new LoadedCa(cluster, ca, TlsInfo.of(root, ca.root()));
         loaded.set(made);
         return made;
     }
 
-    /// The CA that signs the cluster's certificates now: while it is being replaced, the new one.
-    public static ClusterCa caOf(Cluster cluster, InstantSource clock) {
-        RootRotation rotation = cluster.rotation();
-        return rotation == null
-                ? ClusterCa.of(cluster.rootCertificate(), cluster.rootKey(), clock)
-                : ClusterCa.of(rotation.rootCertificate(), rotation.rootKey(), clock)
-                        .replacing(cluster.rootCertificate(), rotation.crossSigned());
+    /// The answer to a node whose certificate was not signed. It asks again if that was not its own fault.
+    static Message refusal(BeltException why) {
+        return new Message.Refusal(
+                why instanceof BeltException.InvalidInput ? "refused" : "busy",
+                String.valueOf(why.getMessage()));
     }
 }

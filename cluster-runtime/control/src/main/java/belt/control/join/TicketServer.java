@@ -152,8 +152,8 @@ final class TicketServer {
                     certificateSigner.trustedRoots(cluster),
                     managers.managers(),
                     logKey.apply(role));
-        } catch (BeltException.InvalidInput e) {
-            return new Message.Refusal("refused", String.valueOf(e.getMessage()));
+        } catch (BeltException e) {
+            return CertificateSigner.refusal(e);
         }
     }
 

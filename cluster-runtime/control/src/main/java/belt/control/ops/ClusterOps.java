@@ -1,12 +1,13 @@
 package belt.control.ops;
 
+import belt.control.ca.CaChange;
+import belt.control.ca.CaLoader;
 import belt.core.Secret;
 import belt.model.Cluster;
 import belt.model.ClusterSpec;
 import belt.model.ManagerLock;
 import belt.model.Node;
-import belt.model.RootRotation;
-import belt.pki.ClusterCa;
+import belt.model.SigningCa;
 import belt.pki.JoinToken;
 import belt.pki.UnlockKey;
 import belt.store.Action;
@@ -15,7 +16,6 @@ import belt.store.Store;
 import belt.store.TxResult;
 import belt.store.View;
 import java.security.SecureRandom;
-import java.time.InstantSource;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,13 +26,13 @@ public final class ClusterOps {
 
     private final Store store;
     private final Commit commit;
-    private final InstantSource clock;
+    private final CaChange caChange;
     private final SecureRandom random = new SecureRandom();
 
-    public ClusterOps(Store store, Proposer proposer, InstantSource clock) {
+    public ClusterOps(Store store, Proposer proposer, CaLoader cas) {
         this.store = store;
         this.commit = new Commit(proposer, store);
-        this.clock = clock;
+        this.caChange = new CaChange(cas);
     }
 
     /// Secrets that a request replaces.
@@ -40,7 +40,8 @@ public final class ClusterOps {
     /// @param worker the workers' join token
     /// @param manager the managers' join token
     /// @param unlockKey the key of locked managers
-    public record Rotation(boolean worker, boolean manager, boolean unlockKey) {}
+    /// @param ca the CA to use from now on
+    public record Rotation(boolean worker, boolean manager, boolean unlockKey, SigningCa ca) {}
 
     /// Replaces the spec and, if requested, secrets: old join tokens are rejected from then on. Another {@link
     /// ClusterSpec#forceRotate()} begins to replace the CA, anew if that is in progress (swarm-semantics §5.5).
@@ -55,10 +56,8 @@ public final class ClusterOps {
         if (cluster.meta().version() != version) {
             throw SwarmTexts.outOfSequence();
         }
-        boolean rotateRoot = spec.forceRotate() != cluster.spec().forceRotate();
         Cluster after =
-                (rotateRoot ? cluster.withRotation(rotation(cluster)) : cluster)
-                        .withSpec(spec)
+                withSpec(cluster, spec, rotation.ca())
                         .withTokens(
                                 rotation.worker() ? newToken(cluster) : cluster.workerToken(),
                                 rotation.manager() ? newToken(cluster) : cluster.managerToken());
@@ -68,7 +67,7 @@ public final class ClusterOps {
         if (commit.of(new Action.PutCluster(after, version)) instanceof TxResult.Conflict) {
             throw SwarmTexts.outOfSequence();
         }
-        if (rotateRoot) {
+        if (!after.issuingRoot().equals(cluster.issuingRoot())) {
             LOG.info(
                     "CA rotation {}: all nodes are to renew their certificates",
                     cluster.rotation() == null ? "started" : "started anew");
@@ -84,14 +83,15 @@ public final class ClusterOps {
         return new ManagerLock(key, now.number() + 1);
     }
 
-    private RootRotation rotation(Cluster cluster) {
+    private Cluster withSpec(Cluster cluster, ClusterSpec spec, SigningCa ca) {
+        if (!CaChange.isRequested(cluster.spec(), spec, ca)) {
+            return cluster.withSpec(spec);
+        }
         store.read(ClusterOps::nodeWithoutRotation)
                 .ifPresent(node -> {
                     throw SwarmTexts.cannotFollowRotation(node);
                 });
-        ClusterCa present = ClusterCa.of(cluster.rootCertificate(), cluster.rootKey(), clock);
-        ClusterCa next = ClusterCa.create(clock);
-        return new RootRotation(next.rootPem(), next.keyPem(), present.crossSign(next));
+        return caChange.apply(cluster, spec, ca);
     }
 
     /// A manager that does not know rotations would stop at the first one in the log, a worker would keep its

@@ -143,7 +143,7 @@ public final class Roles implements AutoCloseable {
         if (cluster == null) {
             return Optional.empty();
         }
-        if (cluster.rotation() != null && !node.knowsRootRotation()) {
+        if (cluster.hasOtherSigner() && !node.knowsRootRotation()) {
             return tooOld(node, "CA rotation");
         }
         if (cluster.lock() != null && !node.knowsRaftKey()) {

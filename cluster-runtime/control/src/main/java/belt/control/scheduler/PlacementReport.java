@@ -1,9 +1,11 @@
 package belt.control.scheduler;
 
 import belt.control.constraint.Constraint;
+import belt.core.NaturalOrder;
 import belt.model.Availability;
 import belt.model.Node;
-import belt.model.NodeId;
+import belt.model.NodeFit;
+import belt.model.NodeFit.Obstacle;
 import belt.model.NodeState;
 import belt.model.Service;
 import belt.model.Task;
@@ -20,19 +22,16 @@ import java.util.Locale;
 public final class PlacementReport {
     private static final long MIB = 1 << 20;
 
-    /// @param node a node of the cluster
-    /// @param hostname its name
-    /// @param reasons one for each filter that it fails; none if it may run the task
-    public record Verdict(NodeId node, String hostname, List<String> reasons) {
-        public Verdict {
-            reasons = List.copyOf(reasons);
-        }
-    }
+    private static final Comparator<NodeFit> NEAREST =
+            Comparator.comparingInt((NodeFit each) -> each.obstacles().size())
+                    .thenComparingDouble(each ->
+                            each.obstacles().stream().mapToDouble(Obstacle::shortfall).sum())
+                    .thenComparing(NodeFit::hostname, NaturalOrder.INSTANCE);
 
     private PlacementReport() {}
 
-    /// A verdict for each node, those with the fewest reasons first.
-    public static List<Verdict> of(View view, Service service, Instant now) {
+    /// A verdict for each node, the nearest miss first.
+    public static List<NodeFit> of(View view, Service service, Instant now) {
         var table = new NodeTable();
         var sets = new Eligibility.Sets(table);
         var needs =
@@ -46,91 +45,103 @@ public final class PlacementReport {
             usage.follow(null, task, now);
         }
         Need need = needs.acquire(new Need.Key(service.id(), service.specVersion()));
-        var verdicts = new ArrayList<Verdict>();
+        var verdicts = new ArrayList<NodeFit>();
         if (need != null) {
             table.forEach(index -> verdicts.add(verdict(table, index, need)));
         }
-        verdicts.sort(
-                Comparator.comparingInt((Verdict each) -> each.reasons().size())
-                        .thenComparing(Verdict::hostname));
+        verdicts.sort(NEAREST);
         return verdicts;
     }
 
-    private static Verdict verdict(NodeTable table, int index, Need need) {
+    private static NodeFit verdict(NodeTable table, int index, Need need) {
         Node node = table.node(index);
-        var reasons = new ArrayList<String>();
+        var obstacles = new ArrayList<Obstacle>();
         for (Filter filter : Filter.values()) {
             if (!filter.passes(table, index, need)) {
-                reasons.add(reason(filter, table, index, need));
+                obstacles.addAll(obstacles(filter, table, index, need));
             }
         }
-        return new Verdict(node.id(), node.description().hostname(), reasons);
+        return new NodeFit(node.id(), node.description().hostname(), obstacles);
     }
 
-    private static String reason(Filter filter, NodeTable table, int index, Need need) {
+    private static List<Obstacle> obstacles(Filter filter, NodeTable table, int index, Need need) {
         Node node = table.node(index);
+        var platform = node.description().platform();
         return switch (filter) {
-            case READY -> unusable(node);
+            case READY -> List.of(unusable(node));
             case RESOURCES -> missing(table, index, need);
-            case CONSTRAINTS -> unmet(need, node);
+            case CONSTRAINTS ->
+                    need.eligibility.key.constraints().stream()
+                            .filter(each -> !each.matches(node))
+                            .map(each -> unmet(each, node))
+                            .toList();
             case PLATFORM ->
-                    "it is "
-                            + node.description().platform().os()
-                            + "/"
-                            + node.description().platform().architecture()
-                            + ", which the image does not support";
-            case HOST_PORTS -> "a host-mode port of the service is in use there";
+                    plain(
+                            "the image does not support "
+                                    + platform.os()
+                                    + "/"
+                                    + platform.architecture(),
+                            "");
+            case HOST_PORTS ->
+                    plain(
+                            "a host-mode port of the service is in use",
+                            "publish another port, or use the mode ingress");
             case MAX_REPLICAS ->
-                    "it runs " + need.counts.of(index) + " tasks, the limit for each node";
+                    plain(
+                            "the limit of " + need.maxReplicas + " for each node is reached",
+                            "allow " + (need.counts.of(index) + 1) + " tasks on a node");
             case PLUGINS, LIVE_ENGINE, ENGINE, FILES, NETWORKS, ENCRYPTION, WIREGUARD ->
-                    filter.explain(1).replace(" on 1 node", "");
+                    plain(filter.explain(1).replace(" on 1 node", ""), "");
         };
     }
 
-    private static String unusable(Node node) {
-        if (node.status().state() != NodeState.READY) {
-            String why = node.status().message();
-            return "it is "
-                    + node.status().state().name().toLowerCase(Locale.ROOT)
-                    + (why.isEmpty() ? "" : ": " + why);
-        }
-        return node.spec().availability() == Availability.DRAIN ? "it is drained" : "it is paused";
+    private static List<Obstacle> plain(String reason, String change) {
+        return List.of(new Obstacle(reason, reason, change, 0));
     }
 
-    private static String missing(NodeTable table, int index, Need need) {
-        var parts = new ArrayList<String>();
+    private static Obstacle unusable(Node node) {
+        if (node.status().state() != NodeState.READY) {
+            String state = node.status().state().name().toLowerCase(Locale.ROOT);
+            String why = node.status().message();
+            return new Obstacle(state, "it is " + state + (why.isEmpty() ? "" : ": " + why), "", 0);
+        }
+        String state = node.spec().availability() == Availability.DRAIN ? "drained" : "paused";
+        return new Obstacle(state, "it is " + state, "set its availability to active", 0);
+    }
+
+    private static List<Obstacle> missing(NodeTable table, int index, Need need) {
+        var parts = new ArrayList<Obstacle>();
         if (need.nanoCpus > table.freeCpus(index)) {
-            parts.add(
-                    "processors left: %s, a task reserves %s"
-                            .formatted(cpus(table.freeCpus(index)), cpus(need.nanoCpus)));
+            parts.add(shortOf("processors", table.freeCpus(index) / 1e9, need.nanoCpus / 1e9));
         }
         if (need.memoryBytes > table.freeMemory(index)) {
-            parts.add(
-                    "MiB of memory left: %d, a task reserves %d"
-                            .formatted(
-                                    Math.max(0, table.freeMemory(index)) / MIB,
-                                    (need.memoryBytes + MIB - 1) / MIB));
+            long free = table.freeMemory(index) / MIB;
+            long wanted = Math.ceilDiv(need.memoryBytes, MIB);
+            parts.add(shortOf("MiB of memory", (double) free, (double) wanted));
         }
-        return parts.isEmpty() ? "it lacks generic resources" : String.join(", ", parts);
+        return parts.isEmpty() ? plain("generic resources are missing", "") : parts;
     }
 
-    private static String cpus(long nano) {
-        String text = String.format(Locale.ROOT, "%.2f", Math.max(0, nano) / 1e9);
-        return text.replaceAll("\\.?0+$", "");
+    private static Obstacle shortOf(String unit, double free, double wanted) {
+        double left = Math.max(0, free);
+        return new Obstacle(
+                number(wanted - free) + " " + unit + " short",
+                unit + " left: " + number(left) + ", a task reserves " + number(wanted),
+                left > 0 ? "reserve at most " + number(left) + " " + unit : "",
+                left > 0 ? 1 - left / wanted : 1);
     }
 
-    private static String unmet(Need need, Node node) {
-        return String.join(
-                ", ",
-                need.eligibility.key.constraints().stream()
-                        .filter(each -> !each.matches(node))
-                        .map(each ->
-                                "constraint " + each.text() + " is not met: " + actual(each, node))
-                        .toList());
+    private static String number(double value) {
+        return String.format(Locale.ROOT, "%.3f", value).replaceAll("\\.?0+$", "");
     }
 
-    private static String actual(Constraint constraint, Node node) {
+    private static Obstacle unmet(Constraint constraint, Node node) {
+        String summary = "constraint " + constraint.text() + " is not met";
         String value = constraint.valueOf(node);
-        return value.isEmpty() ? "it has no such value" : "it has " + value;
+        return new Obstacle(
+                summary,
+                summary + ": it has " + (value.isEmpty() ? "no such value" : value),
+                "drop " + constraint.text(),
+                0);
     }
 }

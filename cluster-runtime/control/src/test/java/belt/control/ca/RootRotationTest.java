@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.control.ControlProblem;
 import belt.control.FakeCluster;
 import belt.control.Specs;
-import belt.control.join.CertificateSigner;
 import belt.control.ops.ClusterOps;
 import belt.control.ops.NodeOps;
 import belt.control.roles.RaftMembership;
@@ -16,7 +15,9 @@ import belt.model.ClusterSpec;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.RootRotation;
+import belt.model.SigningCa;
 import belt.pki.ClusterCa;
+import belt.pki.CurrentIdentity;
 import belt.pki.JoinToken;
 import belt.store.Action;
 import java.util.Map;
@@ -27,7 +28,9 @@ import org.junit.jupiter.api.Test;
 class RootRotationTest {
     private final FakeCluster cluster = new FakeCluster();
     private final ClusterCa former = ClusterCa.create(cluster.clock);
-    private final ClusterOps ops = new ClusterOps(cluster.store, cluster.log, cluster.clock);
+    private final ClusterOps ops =
+            new ClusterOps(
+                    cluster.store, cluster.log, new CaLoader(new CurrentIdentity(), cluster.clock));
     private final NodeOps nodes =
             new NodeOps(cluster.store, cluster.log, new NoGroup(), cluster.clock);
     private Node one;
@@ -65,14 +68,17 @@ class RootRotationTest {
     private RootRotation rotate() {
         ClusterSpec now = stored().spec();
         ClusterSpec wanted = now.withForceRotate(now.forceRotate() + 1);
-        ops.update(stored().meta().version(), wanted, new ClusterOps.Rotation(false, false, false));
+        ops.update(
+                stored().meta().version(),
+                wanted,
+                new ClusterOps.Rotation(false, false, false, SigningCa.NONE));
         cluster.settle();
         return Objects.requireNonNull(stored().rotation());
     }
 
     /// The node reports a certificate of the CA that signs now.
     private void renew(Node node) {
-        ClusterCa issuer = CertificateSigner.caOf(stored(), cluster.clock);
+        ClusterCa issuer = new CaLoader(new CurrentIdentity(), cluster.clock).issuing(stored());
         cluster.propose(
                 new Action.DescribeNode(
                         node.id(), Specs.withCa(node, former, issuer).description(), "10.0.0.1"));

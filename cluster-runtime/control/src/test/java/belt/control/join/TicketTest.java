@@ -8,6 +8,7 @@ import belt.api.Protocol;
 import belt.control.FakeClock;
 import belt.control.FakeLog;
 import belt.control.Specs;
+import belt.control.ca.CaLoader;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.control.ops.NodeOps;
 import belt.control.ops.TicketOps;
@@ -27,6 +28,7 @@ import belt.model.Role;
 import belt.pki.CertificateRequest;
 import belt.pki.CertificateRole;
 import belt.pki.ClusterCa;
+import belt.pki.CurrentIdentity;
 import belt.pki.JoinToken;
 import belt.store.Action;
 import belt.store.Store;
@@ -54,7 +56,7 @@ class TicketTest {
                     new ManagerDirectory(store, Optional::empty),
                     _ -> false,
                     Secret.of("log key"),
-                    clock);
+                    new CaLoader(new CurrentIdentity(), clock));
     private final TicketOps tickets = new TicketOps(log);
     private final NodeOps nodes = new NodeOps(store, log, new NoManagers(), clock);
 

@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.control.ControlProblem;
 import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.ca.CaLoader;
 import belt.core.BeltException;
 import belt.model.Cluster;
 import belt.model.ClusterSpec;
 import belt.model.ManagerLock;
+import belt.model.SigningCa;
 import belt.pki.ClusterCa;
+import belt.pki.CurrentIdentity;
 import belt.pki.UnlockKey;
 import belt.store.Action;
 import java.util.Objects;
@@ -18,7 +21,9 @@ import org.junit.jupiter.api.Test;
 
 class ClusterOpsTest {
     private final FakeCluster cluster = new FakeCluster();
-    private final ClusterOps ops = new ClusterOps(cluster.store, cluster.log, cluster.clock);
+    private final ClusterOps ops =
+            new ClusterOps(
+                    cluster.store, cluster.log, new CaLoader(new CurrentIdentity(), cluster.clock));
 
     private Cluster stored() {
         return cluster.store.read(view -> Objects.requireNonNull(view.cluster()));
@@ -26,7 +31,10 @@ class ClusterOpsTest {
 
     private ManagerLock lock(boolean wanted, boolean rotate) {
         ClusterSpec spec = stored().spec().withAutoLock(wanted);
-        ops.update(stored().meta().version(), spec, new ClusterOps.Rotation(false, false, rotate));
+        ops.update(
+                stored().meta().version(),
+                spec,
+                new ClusterOps.Rotation(false, false, rotate, SigningCa.NONE));
         return Objects.requireNonNull(stored().lock());
     }
 

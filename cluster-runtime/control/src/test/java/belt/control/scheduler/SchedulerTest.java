@@ -13,6 +13,7 @@ import belt.model.GenericResource;
 import belt.model.LogDriver;
 import belt.model.Node;
 import belt.model.NodeDescription;
+import belt.model.NodeFit;
 import belt.model.Placement;
 import belt.model.Platform;
 import belt.model.PortConfig;
@@ -81,7 +82,7 @@ class SchedulerTest {
         ServiceId web = cluster.create(wide);
         cluster.settle();
 
-        List<PlacementReport.Verdict> verdicts =
+        List<NodeFit> verdicts =
                 cluster.store.read(view ->
                         PlacementReport.of(view, view.service(web).orElseThrow(), Instant.EPOCH));
 
@@ -92,6 +93,14 @@ class SchedulerTest {
                         "node2 it is drained",
                         "node3 it is down: heartbeat failure",
                         "node4 processors left: 1, a task reserves 3");
+        assertThat(verdicts)
+                .flatMap(NodeFit::obstacles)
+                .extracting(each -> each.summary() + " | " + each.change())
+                .containsExactly(
+                        "constraint node.labels.zone==b is not met | drop node.labels.zone==b",
+                        "drained | set its availability to active",
+                        "down | ",
+                        "2 processors short | reserve at most 1 processors");
     }
 
     @Test

@@ -21,6 +21,7 @@ import belt.model.FileSpec;
 import belt.model.JoinTicket;
 import belt.model.Network;
 import belt.model.NetworkSpec;
+import belt.model.NodeFit;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.OperatorCertificate;
@@ -51,7 +52,7 @@ public final class DaemonControl implements ClusterControl {
         this.services =
                 new ServiceOps(role.store(), role.raft(), PortAllocator::choose, role.clock());
         this.nodes = new NodeOps(role.store(), role.raft(), membership, role.clock());
-        this.cluster = new ClusterOps(role.store(), role.raft(), role.clock());
+        this.cluster = new ClusterOps(role.store(), role.raft(), role.cas());
         this.tickets = new TicketOps(role.raft());
         this.operators = new OperatorOps(role.store(), role.raft(), role.clock());
         this.files = new FileOps(role.store(), role.raft());
@@ -84,13 +85,8 @@ public final class DaemonControl implements ClusterControl {
     }
 
     @Override
-    public List<Verdict> placement(Service service) {
-        return role
-                .store()
-                .read(view -> PlacementReport.of(view, service, role.clock().instant()))
-                .stream()
-                .map(each -> new Verdict(each.node(), each.hostname(), each.reasons()))
-                .toList();
+    public List<NodeFit> placement(Service service) {
+        return role.store().read(view -> PlacementReport.of(view, service, role.clock().instant()));
     }
 
     @Override
@@ -174,7 +170,10 @@ public final class DaemonControl implements ClusterControl {
                 version,
                 spec,
                 new ClusterOps.Rotation(
-                        rotation.worker(), rotation.manager(), rotation.unlockKey()));
+                        rotation.worker(),
+                        rotation.manager(),
+                        rotation.unlockKey(),
+                        rotation.ca()));
     }
 
     @Override

@@ -150,7 +150,7 @@ final class CertificateRenewal {
         renewed.accept(fresh);
     }
 
-    /// Handles a refusal by the leader, which ends the session.
+    /// Handles a refusal by the leader.
     ///
     /// @return whether a certificate was awaited
     boolean refused(String why) {

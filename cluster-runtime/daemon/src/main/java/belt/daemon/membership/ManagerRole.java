@@ -1,5 +1,6 @@
 package belt.daemon.membership;
 
+import belt.control.ca.CaLoader;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.control.join.CaServer;
 import belt.core.BeltException;
@@ -58,6 +59,7 @@ public final class ManagerRole implements AutoCloseable {
     private final AtomicReference<@Nullable LeaderRole> leading = new AtomicReference<>();
     private final RaftNode raft;
     private final ManagerDirectory directory;
+    private final CaLoader cas;
     private final CaServer caServer;
     private final ClusterPortHandler port;
     private final StreamServer server;
@@ -83,8 +85,9 @@ public final class ManagerRole implements AutoCloseable {
         this.directory = new ManagerDirectory(store, raft::leader);
         RaftNode group = raft;
         Secret logKeyText = logKey == null ? Secret.of("") : logKey.text();
+        this.cas = new CaLoader(identity, clock);
         this.caServer =
-                new CaServer(store, raft, directory, id -> votes(group, id), logKeyText, clock);
+                new CaServer(store, raft, directory, id -> votes(group, id), logKeyText, cas);
         this.port = new ClusterPortHandler(caServer, directory);
         try {
             this.server =
@@ -177,6 +180,10 @@ public final class ManagerRole implements AutoCloseable {
 
     public ManagerDirectory directory() {
         return directory;
+    }
+
+    public CaLoader cas() {
+        return cas;
     }
 
     public InstantSource clock() {

@@ -1,6 +1,6 @@
 package belt.daemon.membership;
 
-import belt.control.join.CertificateSigner;
+import belt.control.ca.CaLoader;
 import belt.core.BeltException;
 import belt.daemon.join.FirstManager;
 import belt.model.Availability;
@@ -9,6 +9,7 @@ import belt.model.ManagerLock;
 import belt.model.ManagerPeer;
 import belt.model.Node;
 import belt.model.NodeDescription;
+import belt.pki.CurrentIdentity;
 import belt.pki.NodeIdentity;
 import belt.store.Action;
 import belt.store.Store;
@@ -49,7 +50,7 @@ record RestoredCluster(Store content, Node node, NodeIdentity identity) {
                                         StoreProblem.DAMAGED, "the backup holds no cluster"));
         var first =
                 FirstManager.of(
-                        CertificateSigner.caOf(cluster, clock),
+                        new CaLoader(new CurrentIdentity(), clock).issuing(cluster),
                         cluster.id(),
                         cluster.spec().nodeCertExpiry(),
                         new FirstManager.Machine(description, address, peer),

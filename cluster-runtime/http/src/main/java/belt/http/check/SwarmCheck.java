@@ -4,7 +4,10 @@ import belt.http.dto.Fields;
 import belt.http.dto.Rpc;
 import belt.http.server.ApiError;
 import belt.model.ClusterSpec;
+import belt.model.ExternalCa;
 import belt.net.Cidr;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +17,7 @@ public final class SwarmCheck {
     private static final Duration MIN_CERT_EXPIRY = Duration.ofHours(1);
     private static final int MIN_DATA_PATH_PORT = 1024;
     private static final int MAX_DATA_PATH_PORT = 49_151;
+    private static final int MAX_PORT = 65_535;
     private static final int MAX_SUBNET_SIZE = 29;
     private static final int DEFAULT_SUBNET_SIZE = 24;
 
@@ -30,18 +34,40 @@ public final class SwarmCheck {
         if (spec.taskHistoryRetentionLimit() < 0) {
             throw Rpc.invalidArgument("TaskHistoryRetentionLimit cannot be negative");
         }
+        spec.externalCas().forEach(SwarmCheck::checkUrl);
     }
 
-    /// Refuses a CA of the operator's own, which would otherwise be ignored.
+    private static void checkUrl(ExternalCa ca) {
+        try {
+            var url = new URI(ca.url());
+            if (url.getUserInfo() != null) {
+                throw Rpc.invalidArgument(
+                        "the URL of an external CA cannot have a user or a password");
+            }
+            if ("https".equals(url.getScheme())
+                    && url.getHost() != null
+                    && url.getPort() <= MAX_PORT) {
+                return;
+            }
+        } catch (URISyntaxException _) {
+            // refused below
+        }
+        throw Rpc.invalidArgument(
+                "the URL of an external CA must be like https://ca.example:8888/api/v1/cfssl/sign, not \""
+                        + ca.url()
+                        + "\"");
+    }
+
+    /// Refuses a CA of the operator's own for a new cluster, where it would otherwise be ignored.
     ///
     /// @param ca the requested `CAConfig`
-    public static void checkCa(Fields ca) {
+    public static void checkInitialCa(Fields ca) {
         if (!ca.text("SigningCACert").isEmpty()
                 || !ca.text("SigningCAKey").isEmpty()
                 || !ca.objects("ExternalCAs").isEmpty()) {
             throw Rpc.unimplemented(
-                    "a CA certificate of your own, or an external CA, is not supported:"
-                            + " rotate without it, and the cluster makes a new CA");
+                    "a cluster begins with a CA of its own: give it yours afterwards, with"
+                            + " docker swarm ca --rotate --ca-cert FILE and --ca-key or --external-ca");
         }
     }
 

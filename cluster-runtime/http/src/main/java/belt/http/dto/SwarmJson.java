@@ -1,9 +1,13 @@
 package belt.http.dto;
 
+import belt.core.Secret;
 import belt.http.json.JsonWriter;
+import belt.http.server.ApiError;
 import belt.model.Cluster;
 import belt.model.ClusterSpec;
+import belt.model.ExternalCa;
 import belt.model.NodeDescription.TlsInfo;
+import belt.model.SigningCa;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
@@ -59,6 +63,9 @@ public final class SwarmJson {
                 "CAConfig",
                 c -> {
                     c.numberIfAny("NodeCertExpiry", spec.nodeCertExpiry().toNanos());
+                    if (!spec.externalCas().isEmpty()) {
+                        c.array("ExternalCAs", spec.externalCas(), SwarmJson::externalCa);
+                    }
                     c.numberIfAny("ForceRotate", spec.forceRotate());
                 });
         o.object("TaskDefaults", t -> TaskSpecJson.logDriver(t, "LogDriver", spec.taskLogDriver()));
@@ -112,7 +119,34 @@ public final class SwarmJson {
                 tasks.has("LogDriver")
                         ? TaskSpecReader.logDriver(tasks.object("LogDriver"))
                         : now.taskLogDriver(),
-                autoLock(said, now));
+                autoLock(said, now),
+                ca.has("ExternalCAs")
+                        ? ca.objects("ExternalCAs").stream().map(SwarmJson::readExternalCa).toList()
+                        : now.externalCas());
+    }
+
+    /// The CA that comes with a spec. It is never written into an answer.
+    public static SigningCa readSigningCa(Fields spec) {
+        Fields ca = spec.object("CAConfig");
+        return new SigningCa(ca.text("SigningCACert"), Secret.of(ca.text("SigningCAKey")));
+    }
+
+    private static ExternalCa readExternalCa(Fields ca) {
+        String protocol = ca.text("Protocol");
+        if (!protocol.isEmpty() && !protocol.equalsIgnoreCase("cfssl")) {
+            throw ApiError.badRequest(
+                    "invalid protocol: \"" + protocol + "\"; external CAs speak cfssl");
+        }
+        return new ExternalCa(ca.text("URL"), ca.textMap("Options"), ca.text("CACert"));
+    }
+
+    private static void externalCa(JsonWriter json, ExternalCa ca) {
+        json.object(o -> {
+            o.text("Protocol", "cfssl");
+            o.text("URL", ca.url());
+            o.texts("Options", ca.options());
+            o.text("CACert", ca.rootCertificate());
+        });
     }
 
     private static boolean autoLock(Fields said, ClusterSpec now) {

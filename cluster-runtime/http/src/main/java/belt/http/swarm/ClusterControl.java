@@ -7,12 +7,14 @@ import belt.model.FileSpec;
 import belt.model.JoinTicket;
 import belt.model.Network;
 import belt.model.NetworkSpec;
+import belt.model.NodeFit;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.OperatorCertificate;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.model.SigningCa;
 import belt.model.StoredFile;
 import belt.model.Task;
 import belt.store.View;
@@ -42,17 +44,8 @@ public interface ClusterControl {
     /// Whether a task matches its service's current spec, so that an update keeps it.
     boolean isUpToDate(View view, Service service, Task task);
 
-    /// @param node a node
-    /// @param hostname its name
-    /// @param reasons why it may not run another task of a service; none if it may
-    record Verdict(NodeId node, String hostname, List<String> reasons) {
-        public Verdict {
-            reasons = List.copyOf(reasons);
-        }
-    }
-
-    /// What the scheduler says about each node for a service's tasks, the fewest reasons first.
-    List<Verdict> placement(Service service);
+    /// What the scheduler says about each node for a service's tasks, the nearest miss first.
+    List<NodeFit> placement(Service service);
 
     /// Replaces a node's spec.
     ///
@@ -121,8 +114,9 @@ public interface ClusterControl {
     /// @param worker the workers' join token
     /// @param manager the managers' join token
     /// @param unlockKey the key of locked managers
-    record Rotation(boolean worker, boolean manager, boolean unlockKey) {
-        public static final Rotation NONE = new Rotation(false, false, false);
+    /// @param ca the CA to use from now on
+    record Rotation(boolean worker, boolean manager, boolean unlockKey, SigningCa ca) {
+        public static final Rotation NONE = new Rotation(false, false, false, SigningCa.NONE);
     }
 
     /// Replaces the cluster's spec, and on request rotates secrets.

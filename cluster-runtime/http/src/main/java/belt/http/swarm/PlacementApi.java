@@ -1,7 +1,9 @@
 package belt.http.swarm;
 
+import belt.http.json.JsonWriter;
 import belt.http.server.Permission;
 import belt.http.server.Router;
+import belt.model.NodeFit;
 import belt.model.Service;
 
 /// `/belt/v1/services/{id}/placement`: which nodes may run another task of a service, and why the others may not.
@@ -21,20 +23,23 @@ final class PlacementApi {
                     Service service =
                             cluster.store().read(view -> Lookup.service(view, parts.getFirst()));
                     var verdicts = cluster.control().placement(service);
-                    exchange.longJson(
-                            200,
-                            json ->
-                                    json.array(
-                                            verdicts,
-                                            (w, each) ->
-                                                    w.object(o -> {
-                                                        o.text("NodeID", each.node().value());
-                                                        o.text("Hostname", each.hostname());
-                                                        o.array(
-                                                                "Reasons",
-                                                                each.reasons(),
-                                                                (r, reason) -> r.value(reason));
-                                                    })));
+                    exchange.longJson(200, json -> json.array(verdicts, PlacementApi::write));
                 }));
+    }
+
+    private static void write(JsonWriter json, NodeFit fit) {
+        json.object(o -> {
+            o.text("NodeID", fit.node().value());
+            o.text("Hostname", fit.hostname());
+            o.array("Obstacles", fit.obstacles(), PlacementApi::obstacle);
+        });
+    }
+
+    private static void obstacle(JsonWriter json, NodeFit.Obstacle obstacle) {
+        json.object(o -> {
+            o.text("Summary", obstacle.summary());
+            o.text("Evidence", obstacle.evidence());
+            o.text("Change", obstacle.change());
+        });
     }
 }

@@ -52,14 +52,15 @@ final class SwarmApi {
     private void update(Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
             throws IOException, InterruptedException {
         long version = Requests.version(exchange, "swarm");
+        Fields body = Requests.body(exchange);
         var rotation =
                 new ClusterControl.Rotation(
                         exchange.query().strictFlag("rotateWorkerToken"),
                         exchange.query().strictFlag("rotateManagerToken"),
-                        exchange.query().strictFlag("rotateManagerUnlockKey"));
+                        exchange.query().strictFlag("rotateManagerUnlockKey"),
+                        SwarmJson.readSigningCa(body));
         ClusterSpec now = cluster(leading).spec();
-        Fields body = Requests.body(exchange);
-        SwarmCheck.checkCa(body.object("CAConfig"));
+
         ClusterSpec wanted = SwarmJson.readSpec(body, now);
         SwarmCheck.check(wanted);
         if (rotation.unlockKey() && !wanted.autoLockManagers()) {
@@ -94,7 +95,7 @@ final class SwarmApi {
         }
         SwarmCheck.checkDataPathPort(body.number("DataPathPort"));
         SwarmCheck.checkAddressPools(body.texts("DefaultAddrPool"), body.number("SubnetSize"));
-        SwarmCheck.checkCa(body.object("Spec").object("CAConfig"));
+        SwarmCheck.checkInitialCa(body.object("Spec").object("CAConfig"));
         ClusterSpec spec = SwarmJson.readSpec(body.objectIfAny("Spec"), ClusterSpec.DEFAULT);
         SwarmCheck.check(spec);
         exchange.mayBeSilent();

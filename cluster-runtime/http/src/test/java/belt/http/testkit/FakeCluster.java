@@ -30,6 +30,7 @@ import belt.model.Network;
 import belt.model.NetworkSpec;
 import belt.model.Node;
 import belt.model.NodeDescription;
+import belt.model.NodeFit;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.NodeState;
@@ -332,13 +333,9 @@ public final class FakeCluster implements LocalNode, ClusterControl {
     }
 
     @Override
-    public List<Verdict> placement(Service service) {
-        return store
-                .read(view ->
-                        belt.control.scheduler.PlacementReport.of(view, service, Instant.now()))
-                .stream()
-                .map(each -> new Verdict(each.node(), each.hostname(), each.reasons()))
-                .toList();
+    public List<NodeFit> placement(Service service) {
+        return store.read(
+                view -> belt.control.scheduler.PlacementReport.of(view, service, Instant.now()));
     }
 
     private void stop(List<Long> numbers) {

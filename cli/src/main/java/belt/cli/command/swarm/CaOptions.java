@@ -1,0 +1,85 @@
+package belt.cli.command.swarm;
+
+import belt.cli.command.Call;
+import belt.cli.command.Opt;
+import belt.cli.problem.CliProblem;
+import belt.core.BeltException;
+import belt.core.FileFailure;
+import belt.core.TextFile;
+import belt.operations.invocation.RequestProblem;
+import belt.pki.CaFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/// The options of `docker swarm ca` that name a CA of the operator's own.
+final class CaOptions {
+    private final Opt<String> certificate =
+            Opt.text("--ca-cert", "FILE").help("the root of a CA of your own, in PEM");
+    private final Opt<String> key =
+            Opt.text("--ca-key", "FILE").help("its key, which the managers then keep");
+    private final Opt<List<String>> servers =
+            Opt.list("--external-ca", "protocol=cfssl,url=URL")
+                    .help("a server that signs for it instead");
+
+    Opt<?>[] opts() {
+        return new Opt<?>[] {certificate, key, servers};
+    }
+
+    /// Members of `CAConfig`; none if no CA is given.
+    ///
+    /// @throws BeltException.InvalidInput if the options do not go together, or a file cannot be read
+    Map<String, Object> read(Call call) {
+        Optional<String> root = call.find(certificate);
+        Optional<String> own = call.find(key);
+        List<String> external = call.get(servers);
+        if (root.isEmpty() && own.isEmpty() && external.isEmpty()) {
+            return Map.of();
+        }
+        if (root.isEmpty() || own.isEmpty() == external.isEmpty()) {
+            throw new BeltException.InvalidInput(
+                    CliProblem.BAD_ARGUMENTS,
+                    "a CA of your own needs --ca-cert, and either --ca-key or --external-ca");
+        }
+        String pem = CaFiles.root(text(call, root.get()));
+        return own.isPresent()
+                ? Map.of("SigningCACert", pem, "SigningCAKey", text(call, own.get()))
+                : Map.of(
+                        "SigningCACert",
+                        pem,
+                        "ExternalCAs",
+                        external.stream().map(CaOptions::server).toList());
+    }
+
+    private static Map<String, Object> server(String text) {
+        var options = new LinkedHashMap<String, String>();
+        for (String part : text.split(",")) {
+            String[] pair =
+                    part.matches("https?://.*") ? new String[] {"url", part} : part.split("=", 2);
+            options.put(pair[0], pair.length > 1 ? pair[1] : "");
+        }
+        String url = options.remove("url");
+        if (url == null) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE, "--external-ca '" + text + "' has no url=https://…");
+        }
+        String protocol = Objects.requireNonNullElse(options.remove("protocol"), "cfssl");
+        return Map.of("Protocol", protocol, "URL", url, "Options", options);
+    }
+
+    private static String text(Call call, String file) {
+        Path path = call.io().path(file);
+        try {
+            return TextFile.read(path);
+        } catch (IOException e) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE,
+                    path + " cannot be read: " + FileFailure.reason(e),
+                    e);
+        }
+    }
+}

@@ -1,0 +1,234 @@
+package belt.operations.why;
+
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.client.NodeVerdict;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.core.Nearest;
+import belt.core.Words;
+import belt.operations.state.StateProblem;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Finds the service, task or node that a name means, and asks the cluster what keeps it from working.
+public final class Explainer {
+    /// `web.2`, or `agent.NODE-ID` of a global service; as `belt logs` prints it, the task's id follows.
+    private static final Pattern SLOT = Pattern.compile("([^.]+)\\.([^.]+)(?:\\.(\\w+))?");
+
+    /// For a node, the scheduler is asked about so many incomplete services.
+    private static final int MAX_SERVICES = 20;
+
+    private final ClusterClient client;
+    private final List<ServiceSummary> services;
+    private final List<NodeSummary> nodes;
+
+    public Explainer(ClusterClient client) {
+        this.client = client;
+        this.services = client.services();
+        this.nodes = client.nodes();
+    }
+
+    /// Names count before beginnings of ids, a service before a node.
+    ///
+    /// @throws BeltException.NotFound naming the nearest names
+    public Explanation explain(String name) {
+        return findService(name)
+                .map(this::service)
+                .or(() ->
+                        nodes.stream()
+                                .filter(each -> each.hostname().equals(name))
+                                .findFirst()
+                                .map(this::node))
+                .or(() -> findInSlot(name).map(this::task))
+                .or(() -> client.findService(name).map(this::service))
+                .or(() -> found(() -> client.requireTask(name)).map(this::task))
+                .or(() -> found(() -> client.requireNode(name)).map(this::node))
+                .orElseThrow(() -> unknown(name));
+    }
+
+    private Optional<ServiceSummary> findService(String nameOrId) {
+        return services.stream()
+                .filter(each -> each.name().equals(nameOrId) || each.id().equals(nameOrId))
+                .findFirst();
+    }
+
+    private Optional<TaskSummary> findInSlot(String name) {
+        Matcher parts = SLOT.matcher(name);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        String id = Objects.requireNonNullElse(parts.group(3), "");
+        return findService(parts.group(1)).stream()
+                .flatMap(service -> tasks("service", service.id()).stream())
+                .filter(task -> slot(task).equals(parts.group(2)) && task.id().startsWith(id))
+                .max(Comparator.comparing(TaskSummary::createdAt));
+    }
+
+    private static <T> Optional<T> found(Supplier<T> lookup) {
+        try {
+            return Optional.of(lookup.get());
+        } catch (BeltException.NotFound _) {
+            return Optional.empty();
+        }
+    }
+
+    private BeltException unknown(String name) {
+        String hint =
+                Nearest.hint(
+                        name,
+                        Stream.concat(
+                                        services.stream().map(ServiceSummary::name),
+                                        nodes.stream().map(NodeSummary::hostname))
+                                .toList());
+        BeltException problem =
+                new BeltException.NotFound(
+                        StateProblem.NO_MATCH, "there is no service, task or node '" + name + "'");
+        return (hint.isEmpty() ? problem : problem.withDetail(hint)).withRemedy("belt service ls");
+    }
+
+    private Explanation service(ServiceSummary service) {
+        List<TaskSummary> tasks = tasks("service", service.id());
+        long complete =
+                tasks.stream().filter(task -> task.state().word().equals("complete")).count();
+        long running =
+                tasks.stream()
+                        .filter(task -> task.running() && task.desired().equals("running"))
+                        .count();
+        String state =
+                service.mode().endsWith("job")
+                        ? service.running() + " running, " + complete + " complete"
+                        : running
+                                + " of "
+                                + Words.count(Math.toIntExact(service.desired()), "task")
+                                + (service.desired() == 1 ? " runs" : " run");
+        return ofTasks("service", service.name(), state, service, tasks);
+    }
+
+    private Explanation task(TaskSummary task) {
+        ServiceSummary service = client.requireService(task.serviceId());
+        List<TaskSummary> ofSlot =
+                tasks("service", service.id()).stream()
+                        .filter(each -> slot(each).equals(slot(task)))
+                        .toList();
+        String error = Reasons.hasFailed(task) ? ": " + task.state().error() : "";
+        return ofTasks("task", name(task), task.state().word() + on(task) + error, service, ofSlot);
+    }
+
+    private Explanation ofTasks(
+            String kind,
+            String name,
+            String state,
+            ServiceSummary service,
+            List<TaskSummary> tasks) {
+        boolean nowhere =
+                service.mode().startsWith("global")
+                        && service.desired() == 0
+                        && tasks.stream().noneMatch(task -> task.desired().equals("complete"));
+        List<NodeVerdict> verdicts =
+                nowhere || tasks.stream().anyMatch(Reasons::isUnplaced)
+                        ? client.placement(service)
+                        : List.of();
+        var reasons = new ArrayList<>(Reasons.ofTasks(tasks, task -> name(task) + on(task)));
+        if (service.document().text("UpdateStatus", "State").endsWith("paused")) {
+            reasons.add(service.document().text("UpdateStatus", "Message"));
+        }
+        reasons.addAll(Reasons.ofPlacement(verdicts));
+        boolean logged = tasks.stream().anyMatch(task -> task.state().word().equals("failed"));
+        return new Explanation(
+                kind,
+                name,
+                state,
+                reasons,
+                verdicts,
+                (logged ? "belt logs " : "belt service ps ") + service.name());
+    }
+
+    private Explanation node(NodeSummary node) {
+        String name = node.hostname();
+        if (node.waits()) {
+            return new Explanation(
+                    "node",
+                    name,
+                    "waits for approval",
+                    List.of(),
+                    List.of(),
+                    "belt node accept " + name);
+        }
+        List<TaskSummary> tasks = tasks("node", node.id());
+        var reasons = new ArrayList<String>();
+        String next = "belt node ps " + name;
+        if (!node.availability().equals("active")) {
+            reasons.add("it gets no tasks: its availability is " + node.availability());
+            next = "belt node update --availability active " + name;
+        }
+        if (node.standing() instanceof NodeSummary.Standing(_, var reachability)
+                && reachability.equals("unreachable")) {
+            reasons.add("the leader does not reach its Raft server");
+            next = "belt logs --unit beltd " + name;
+        }
+        if (!node.ready()) {
+            reasons.addFirst(
+                    "the leader says: "
+                            + (node.message().isEmpty() ? "not heard yet" : node.message()));
+            return new Explanation(
+                    "node", name, node.state(), reasons, List.of(), "belt doctor " + name);
+        }
+        reasons.addAll(Reasons.ofTasks(tasks, this::name));
+        reasons.addAll(refusedOn(name));
+        int running = (int) tasks.stream().filter(TaskSummary::running).count();
+        return new Explanation(
+                "node",
+                name,
+                "ready, runs " + Words.count(running, "task"),
+                reasons,
+                List.of(),
+                next);
+    }
+
+    private List<String> refusedOn(String node) {
+        return services.stream()
+                .filter(service -> service.missing() > 0)
+                .limit(MAX_SERVICES)
+                .flatMap(service ->
+                        client.placement(service).stream()
+                                .filter(each ->
+                                        each.hostname().equals(node) && !each.obstacles().isEmpty())
+                                .map(each ->
+                                        service.name()
+                                                + " lacks a task that cannot run here: "
+                                                + String.join("; ", each.reasons())))
+                .toList();
+    }
+
+    private List<TaskSummary> tasks(String filter, String id) {
+        return client.tasks(Map.of(filter, List.of(id)));
+    }
+
+    private static String slot(TaskSummary task) {
+        return task.slot() > 0 ? Long.toString(task.slot()) : task.nodeId();
+    }
+
+    private String name(TaskSummary task) {
+        return findService(task.serviceId())
+                .map(service -> service.name() + "." + slot(task))
+                .orElse(task.id());
+    }
+
+    private String on(TaskSummary task) {
+        return nodes.stream()
+                .filter(node -> node.id().equals(task.nodeId()))
+                .findFirst()
+                .map(node -> " on " + node.hostname())
+                .orElse("");
+    }
+}
