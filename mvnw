@@ -34,4 +34,6 @@ if [ -n "$checked" ] && [ -f "$root/cli/target/quick" ]; then
     find "$root" -path '*/target/classes' -prune -exec rm -rf {} +
     rm -f "$root/cli/target/quick"
 fi
+# The optimising compiler would take nearly half of a build's processor time, and not win it back.
+export MAVEN_OPTS="${MAVEN_OPTS:--XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC}"
 exec "$mvn" "$@"

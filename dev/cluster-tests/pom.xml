@@ -15,13 +15,21 @@
     <!-- not used by the tests' code: they must be packaged before the tests run -->
     <dependency><groupId>belt</groupId><artifactId>belt-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>beltd</artifactId><scope>test</scope></dependency>
-    <!-- so that these tests come last where modules are built in parallel: they look at what is left on the whole host -->
     <dependency><groupId>belt</groupId><artifactId>belt-simulator</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <jvm>${project.basedir}/isolated/bin/java</jvm>
+          <forkCount>2</forkCount>
+          <reuseForks>false</reuseForks>
+          <runOrder>alphabetical</runOrder>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -8,10 +8,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Resources that a cluster could leave behind on this host: namespaces, mounts, links, control groups, processes
-/// (without zombies, which only PID 1 can remove). Those of a machine of `dev/fresh`, which may run meanwhile, are not its
-/// concern.
+/// (without zombies, which only PID 1 can remove).
 record HostState(Set<String> things) {
-    private static final String OTHER_MACHINE = "belt-fresh-";
 
     static HostState now() throws IOException, InterruptedException {
         var things = new TreeSet<String>();
@@ -23,7 +21,6 @@ record HostState(Set<String> things) {
         try (var groups = Files.walk(Path.of("/sys/fs/cgroup"), 3)) {
             groups.filter(Files::isDirectory)
                     .filter(path -> path.toString().contains("belt"))
-                    .filter(path -> !path.toString().contains(OTHER_MACHINE))
                     .forEach(path -> things.add("cgroup " + path));
         }
         ProcessHandle.allProcesses()
@@ -56,11 +53,7 @@ record HostState(Set<String> things) {
         try {
             String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
             boolean zombie = stat.substring(stat.lastIndexOf(')') + 2).startsWith("Z");
-            boolean elsewhere =
-                    Files.readString(Path.of("/proc/" + pid + "/cgroup")).contains(OTHER_MACHINE);
-            return zombie || elsewhere
-                    ? ""
-                    : Files.readString(Path.of("/proc/" + pid + "/comm")).strip();
+            return zombie ? "" : Files.readString(Path.of("/proc/" + pid + "/comm")).strip();
         } catch (IOException e) {
             return ""; // it has just ended
         }

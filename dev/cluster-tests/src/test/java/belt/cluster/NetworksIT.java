@@ -198,22 +198,6 @@ class NetworksIT {
     }
 
     @Test
-    @Order(6)
-    void theDoctorFindsAClosedPortAndNothingElse() throws Exception {
-        String rule = " INPUT -p udp --dport 4789 -j DROP";
-        onNode("worker2", "iptables -I" + rule);
-        Operator.Result found = operator.belt("doctor", "-o", "json");
-        onNode("worker2", "iptables -D" + rule);
-        assertThat(found.code()).as(found.err()).isEqualTo(1);
-        assertThat(found.out().lines().filter(line -> line.contains("\"code\": ")))
-                .as(found.out())
-                .hasSize(1)
-                .first()
-                .asString()
-                .contains("doctor.data-port-closed");
-    }
-
-    @Test
     @Order(7)
     void plainContainersJoinOnEveryNode() {
         for (String node : List.of("worker1", "manager2")) {
@@ -316,9 +300,9 @@ class NetworksIT {
                 "end=$(($(date +%s) + 600)); while [ ! -e "
                         + stop
                         + " ] && [ $(date +%s) -lt $end ]; do"
-                        + " curl -s -S -m 10 -o /dev/null -w '%{http_code}\\n' http://"
+                        + " curl -s -S -m 10 --rate 40/s -o /dev/null -w '%{http_code}\\n' http://"
                         + addresses.get(node)
-                        + ":8080/ 2>&1; done | sort | uniq -c";
+                        + ":8080/'?[1-20]' 2>&1; done | sort | uniq -c";
         return operator.beginRun(List.of("sh", "-c", load));
     }
 

@@ -68,7 +68,14 @@ class UpgradeIT {
                 services:
                   web: {image: hello, replicas: 4, ports: ["8080:80"]}
                 """);
-        operator.run(List.of(Operator.CLONE.resolve("dev/released").toString())).succeeds();
+        // Maven may have to fetch libraries
+        String network = System.getenv().getOrDefault("HOST_NETWORK", "/proc/self/ns/net");
+        operator.run(
+                        List.of(
+                                "nsenter",
+                                "--net=" + network,
+                                Operator.CLONE.resolve("dev/released").toString()))
+                .succeeds();
         new Operator(CLONE, operator.folder()).belt("up", "-y", "demo.yaml").succeeds();
     }
 
@@ -110,7 +117,7 @@ class UpgradeIT {
                                 + ":8080/); [ $code = 200 ] || code=$("
                                 + get
                                 + second
-                                + ":8080/); echo $code; done | sort | uniq -c"));
+                                + ":8080/); echo $code; sleep 0.05; done | sort | uniq -c"));
     }
 
     private List<String> runningTasks() throws IOException, InterruptedException {

@@ -1,0 +1,56 @@
+package belt.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/// Managers that are locked, have a damaged log, or are demoted. Leaves node1 as the only one.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class ManagerChecks {
+    private final Terminal sh;
+
+    ManagerChecks(Terminal sh) {
+        this.sh = sh;
+    }
+
+    @Test
+    @Order(1)
+    void aLockedManagerNeedsItsKeyAndThenRebuildsItsDamagedLog() throws Exception {
+        assertThat(sh.ok("docker swarm update --autolock=true")).contains("SWMKEY-1-");
+        sh.await(
+                "belt ssh node3 -- grep -c PRIVATE.KEY /var/lib/belt/certificates/swarm-node.pem",
+                "0");
+        sh.ssh(
+                "node3",
+"""
+/etc/belt/supervise stop beltd
+for file in /var/lib/belt/raft/group/*/sm/snapshot.*[0-9]; do
+    case $file in *.md5) ;; *) printf damage | dd of=$file bs=1 seek=100 conv=notrunc ;; esac
+done
+/etc/belt/supervise start beltd
+""");
+        sh.await("on node3 node ls 2>&1", ".*Swarm is encrypted and needs to be unlocked.*");
+        assertThat(sh.fails(1, "echo SWMKEY-1-" + "A".repeat(43) + " | on node3 swarm unlock"))
+                .contains("invalid key provided");
+        sh.ok("docker swarm unlock-key -q | on node3 swarm unlock");
+        sh.await("on node3 node ls --format '{{.ManagerStatus}}' | grep -c Reachable", "2");
+        assertThat(sh.ok("belt logs --unit beltd node3")).contains("rebuilding the Raft log");
+        sh.ok("docker swarm update --autolock=false");
+    }
+
+    @Test
+    @Order(2)
+    void plansSayHowManyFailuresAreToleratedAfterwards() throws Exception {
+        assertThat(sh.ok("belt stop --plan node3 2>&1")).contains("tolerance 1 → 0");
+        assertThat(sh.fails(10, "belt rm -y node3")).contains("tolerance 1 → 0");
+        assertThat(sh.ok("belt node demote node2 node3 2>&1")).contains("tolerance 1 → 0");
+        sh.await("docker node ls --format '{{.ManagerStatus}}'", "Leader");
+        sh.await("belt ssh node3 -- ls /var/lib/belt/raft | wc -l", "0");
+        sh.awaitNodes();
+    }
+}

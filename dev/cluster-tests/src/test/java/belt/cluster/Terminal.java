@@ -1,0 +1,95 @@
+package belt.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// An operator's shell for a cluster of local machines: `belt` is on its path, `docker` talks to node1, and
+/// `on NODE …` is the docker command for another node.
+final class Terminal {
+    static final List<String> NODES = List.of("node1", "node2", "node3", "node4");
+
+    private final Operator operator;
+    private final StringBuilder profile = new StringBuilder("set -eo pipefail\n");
+
+    Terminal(Path folder) {
+        operator = new Operator(Operator.CLONE, folder);
+        profile.append("export CLONE='%s'; PATH=$CLONE:$PATH\n".formatted(Operator.CLONE));
+    }
+
+    /// Makes the machines. Each one's address is in a variable of its name from then on.
+    void createMachines() {
+        ok("belt cluster new --driver local demo; belt use demo; belt create 1gb 'node[1:4]'");
+        NODES.forEach(node -> profile.append(node + "=" + ok("belt ip " + node) + "\n"));
+        profile.append(ok("belt active node1 >&2; belt env --shell bash"));
+        profile.append("\non() { docker -H tcp://${!1}:2376 \"${@:2}\"; }\n");
+    }
+
+    Operator operator() {
+        return operator;
+    }
+
+    Running begin(String script) {
+        try {
+            return operator.beginRun(List.of("bash", "-c", profile + script));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    Operator.Result run(String script) {
+        try {
+            return begin(script).end();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /// The standard output of a script that succeeds, without blanks around it.
+    String ok(String script) {
+        return ending(0, script).out().strip();
+    }
+
+    /// All that a script prints which fails with this exit code.
+    String fails(int code, String script) {
+        Operator.Result result = ending(code, script);
+        return result.out() + result.err();
+    }
+
+    private Operator.Result ending(int code, String script) {
+        Operator.Result result = run(script);
+        assertThat(result.code()).as("%s%n%s", script, result).isEqualTo(code);
+        return result;
+    }
+
+    /// Runs a script as root on a machine.
+    String ssh(String node, String script) {
+        return ok("belt ssh " + node + " -- '" + script.replace("'", "'\\''") + "'");
+    }
+
+    /// Repeats a script until its whole output matches a regular expression.
+    void await(String script, String expected) throws InterruptedException {
+        var pattern = Pattern.compile(expected, Pattern.DOTALL);
+        try {
+            Operator.eventually(script, () -> pattern.matcher(run(script).out().strip()).matches());
+        } catch (AssertionError e) {
+            throw new AssertionError(
+                    "%s%ndoes not print %s: %s".formatted(script, expected, run(script)), e);
+        }
+    }
+
+    void awaitNodes() throws InterruptedException {
+        await("docker node ls --format '{{.Status}}' | grep -c Ready", "4");
+    }
+
+    void awaitReplicas(String service, int count) throws InterruptedException {
+        await(
+                "docker service ls -f name=" + service + " --format '{{.Replicas}}'",
+                count + "/" + count);
+    }
+}
