@@ -18,8 +18,12 @@ public final class SpecDiff {
         List<String> old = flat(before);
         List<String> now = flat(after);
         var lines = new ArrayList<String>();
-        old.stream().filter(line -> !now.contains(line)).forEach(line -> lines.add("  - " + line));
-        now.stream().filter(line -> !old.contains(line)).forEach(line -> lines.add("  + " + line));
+        old.stream()
+                .filter(line -> !now.contains(line))
+                .forEach(line -> lines.add("  - " + shown(line)));
+        now.stream()
+                .filter(line -> !old.contains(line))
+                .forEach(line -> lines.add("  + " + shown(line)));
         return lines;
     }
 
@@ -40,14 +44,14 @@ public final class SpecDiff {
                             lines.add(
                                     path
                                             + ": "
-                                            + (each instanceof Map
-                                                    ? Json.compact(each)
-                                                    : text(each))));
-            default -> lines.add(path + ": " + text(value));
+                                            + (each instanceof Map ? Json.compact(each) : each)));
+            default -> lines.add(path + ": " + value);
         }
     }
 
-    private static String text(@Nullable Object value) {
-        return SecretWords.redacted(String.valueOf(value));
+    /// Secrets are hidden after the comparison: another password is a difference.
+    private static String shown(String line) {
+        int value = line.indexOf(": ") + 2;
+        return line.substring(0, value) + SecretWords.redacted(line.substring(value));
     }
 }

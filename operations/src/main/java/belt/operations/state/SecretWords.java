@@ -59,6 +59,14 @@ public final class SecretWords {
                 equals > 0
                         && isSecret(word.substring(0, equals))
                         && PLACES.stream().noneMatch(value::startsWith);
-        return secret ? word.substring(0, equals + 1) + HIDDEN : word;
+        return secret ? word.substring(0, equals + 1) + HIDDEN : withoutUrlPassword(word);
+    }
+
+    /// `https://user:…@host`, and InfluxDB's `?p=…`.
+    private static String withoutUrlPassword(String word) {
+        return word.contains("://")
+                ? word.replaceAll("(://[^/\\s:@]+:)[^/\\s@]+(?=@)", "$1" + HIDDEN)
+                        .replaceAll("([?&]p=)[^&\\s]+", "$1" + HIDDEN)
+                : word;
     }
 }

@@ -9,6 +9,7 @@ import belt.core.BeltException;
 import belt.operations.api.Apis;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.monitor.MonitorStack;
+import belt.operations.state.SecretWords;
 import java.util.regex.Pattern;
 
 /// `belt monitor push`: where the leader sends the cluster's figures.
@@ -39,7 +40,7 @@ final class MonitorPush implements Command {
             ClusterClient client = apis.manager().client();
             String now = client.cluster().text("Spec", "Labels", MonitorStack.PUSH_LABEL);
             if (call.arguments().isEmpty()) {
-                call.out().line(now.isEmpty() ? OFF : shown(now));
+                call.out().line(now.isEmpty() ? OFF : SecretWords.redacted(now));
                 return Exit.DONE;
             }
             String word = call.argument(0);
@@ -59,11 +60,7 @@ final class MonitorPush implements Command {
         return "cluster "
                 + call.cluster().name()
                 + "  sends its figures to "
-                + (url.isEmpty() ? "nobody" : shown(url));
-    }
-
-    private static String shown(String url) {
-        return url.replaceAll("([?&]p=)[^&]*", "$1…");
+                + (url.isEmpty() ? "nobody" : SecretWords.redacted(url));
     }
 
     private static String checked(String url) {
