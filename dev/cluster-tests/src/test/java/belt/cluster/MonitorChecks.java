@@ -52,9 +52,10 @@ belt monitor up node4
         String api = "http://prometheus:9090/api/v1/query?query=";
         sh.await(fromGrafana(api, "sum(up)"), ".*,\"4\"].*");
         for (String query : queries("monitor", "expr")) {
+            boolean mayBeEmpty = query.matches(".*[\\[<>].*"); // a rate, or a filter
             assertThat(sh.ok(fromGrafana(api, query)))
                     .as(query)
-                    .contains(query.contains("[") ? "success" : "\"value\":");
+                    .contains(mayBeEmpty ? "success" : "\"value\":");
         }
         sh.ok("belt monitor up --plan --exit-code node4");
     }

@@ -99,10 +99,14 @@ machines:
 services:
   late: {image: hello}
 """);
+        sh.ok("on node2 swarm leave");
+        String hold = " OUTPUT -p tcp --dport 2377 -j DROP"; // so that it is killed in the middle
+        sh.ssh("node2", "iptables -I" + hold);
         Running up = sh.begin("exec belt up -y belt.yaml");
-        sh.await("docker service ls --format '{{.Name}}' -f name=late", "late");
+        sh.await("belt op ls", ".*running.*belt up.*");
         up.kill();
-        assertThat(sh.ok("belt op ls")).contains("belt up");
+        sh.ssh("node2", "iptables -D" + hold);
+        assertThat(sh.ok("docker service ls")).doesNotContain("late");
     }
 
     /// Last, since it counts as interrupted only after a minute.

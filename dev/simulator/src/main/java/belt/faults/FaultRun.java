@@ -46,6 +46,7 @@ record FaultRun(int accepted, int unanswered, int faults, Duration recovery, Lis
         var watch = Thread.ofPlatform().daemon().name("slots").start(slots);
         try {
             awaitHealthy(writers);
+            writers.forEach(Writer::begin);
             carryOut(cluster, schedule);
         } finally {
             over.countDown();

@@ -109,8 +109,9 @@ final class FaultyManager {
                         .redirectErrorStream(true)
                         .redirectOutput(
                                 ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()));
-        // a killed process leaves its native libraries there
-        command.environment().put("BELTD_JAVA_OPTS", "-Djava.io.tmpdir=" + folder);
+        // a killed process leaves its native libraries there; none lives long enough for C2
+        command.environment()
+                .put("BELTD_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Djava.io.tmpdir=" + folder);
         command.environment().putAll(clock.environment());
         Process started = command.start();
         process = started;

@@ -29,12 +29,20 @@ record MovableClock(Path offset, Path library) {
 
     Map<String, String> environment() {
         return Map.of(
-                "LD_PRELOAD", library.toString(),
-                "FAKETIME_TIMESTAMP_FILE", offset.toString(),
-                "FAKETIME_NO_CACHE", "1",
-                "FAKETIME_DONT_FAKE_MONOTONIC", "1",
+                "LD_PRELOAD",
+                library.toString(),
+                "FAKETIME_TIMESTAMP_FILE",
+                offset.toString(),
+                "FAKETIME_NO_CACHE",
+                "1",
+                // with other times of its jars, Java would start without its cache
+                "NO_FAKE_STAT",
+                "1",
+                "FAKETIME_DONT_FAKE_MONOTONIC",
+                "1",
                 // otherwise waits of the Java runtime end at once
-                "FAKETIME_FORCE_MONOTONIC_FIX", "0");
+                "FAKETIME_FORCE_MONOTONIC_FIX",
+                "0");
     }
 
     void move(int seconds) throws IOException {

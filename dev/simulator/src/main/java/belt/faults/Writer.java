@@ -15,12 +15,13 @@ import java.util.concurrent.TimeUnit;
 /// A client that changes configs of its own through one manager, one request after the other, and remembers what it was
 /// told. It leaves a config alone once a request for it had no answer.
 final class Writer implements Runnable {
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final String prefix;
     private final ConfigApi api;
     private final SplittableRandom random;
     private final CountDownLatch end;
+    private final CountDownLatch begun = new CountDownLatch(1);
     private final CountDownLatch first = new CountDownLatch(1);
     private final Map<String, Expected> told = new TreeMap<>();
     private final List<String> usable = new ArrayList<>();
@@ -43,6 +44,7 @@ final class Writer implements Runnable {
                 if (step()) {
                     accepted++;
                     first.countDown();
+                    begun.await();
                 } else {
                     unanswered++;
                     Deadline.in(PAUSE).pause(PAUSE);
@@ -51,6 +53,11 @@ final class Writer implements Runnable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /// Lets it go on after its first change. Until then it leaves the processors to managers that are starting.
+    void begin() {
+        begun.countDown();
     }
 
     /// Waits for the first acknowledged change.

@@ -12,7 +12,7 @@ final class FaultsIT {
     private static final int SEEDS = 10;
 
     @Test
-    @Timeout(600)
+    @Timeout(1200)
     void nothingAcknowledgedIsLost() throws Exception {
         Path tool = Path.of(System.getProperty("belt.faults", "missing")).toRealPath();
         Process process =
