@@ -631,8 +631,11 @@ class MembershipTest {
                 .hasMessage("invalid key string");
         assertThat(again.state()).isEqualTo(LocalState.LOCKED);
 
+        try (var _ = new ServerSocket(ofTwo.raftPort())) {
+            assertThatThrownBy(() -> again.unlock(key)).isInstanceOf(BeltException.Conflict.class);
+        }
+        assertThat(again.state()).as("after a start that failed").isEqualTo(LocalState.LOCKED);
         again.unlock(key);
-
         String worker = cluster(one).workerToken().reveal();
         eventually(
                 "it has read its log",

@@ -35,6 +35,8 @@ done
 /etc/belt/supervise start beltd
 """);
         sh.await("on node3 node ls 2>&1", ".*Swarm is encrypted and needs to be unlocked.*");
+        assertThat(sh.fails(1, "belt doctor node3"))
+                .contains("fix: belt --host node3 docker swarm unlock");
         assertThat(sh.fails(1, "echo SWMKEY-1-" + "A".repeat(43) + " | on node3 swarm unlock"))
                 .contains("invalid key provided");
         sh.ok("docker swarm unlock-key -q | on node3 swarm unlock");

@@ -181,9 +181,13 @@ public final class Apis implements AutoCloseable {
                                 SwarmProblem.NO_MANAGER,
                                 "no manager of " + cluster.name() + " answers")
                         .withDetail(detail);
-        throw first.membership().equals("inactive")
-                ? problem.withRemedy("belt init " + first.machine().name())
-                : problem.withRemedy("belt ls");
+        String name = first.machine().name();
+        throw problem.withRemedy(
+                switch (first.membership()) {
+                    case "inactive" -> "belt init " + name;
+                    case "locked" -> "belt --host " + name + " docker swarm unlock";
+                    default -> "belt ls";
+                });
     }
 
     /// The machine whose engine a docker command is about. Always the same one, whether it answers or not: a command

@@ -106,7 +106,16 @@ public final class ClusterBackup {
             ClusterClient client = apis.of(machine);
             byte[] state = backup.state(new BackupPassphrase(context.invocation()).of(backup));
             new ManagerRules(context).add(List.of(machine));
-            return apis.changes(client).restore(state);
+            String id = apis.changes(client).restore(state);
+            if (client.cluster().flag("Spec", "EncryptionConfig", "AutoLockManagers")) {
+                context.invocation()
+                        .out()
+                        .warn(
+                                "this cluster locks its managers: note the key before "
+                                        + machine.name()
+                                        + " restarts, with belt docker swarm unlock-key");
+            }
+            return id;
         }
     }
 }

@@ -4,6 +4,7 @@ import belt.client.ClusterOverview.Node;
 import belt.client.ClusterOverview.Service;
 import belt.client.ClusterOverview.Trouble;
 import belt.core.Words;
+import belt.operations.doctor.Cause;
 import belt.operations.doctor.Diagnosis;
 import belt.operations.doctor.Finding;
 import java.time.Duration;
@@ -110,7 +111,9 @@ record Problems(Board board) {
                         .map(Node::name)
                         .collect(Collectors.toSet());
         for (Finding finding : diagnosis.findings()) {
-            if (!down.containsAll(finding.nodes())) {
+            boolean explains =
+                    Set.of(Cause.NODE_LOCKED, Cause.NODE_FAILED).contains(finding.cause());
+            if (explains || !down.containsAll(finding.nodes())) {
                 all.add(
                         new Problem(
                                 true,

@@ -6,6 +6,14 @@ import belt.core.ProblemCode;
 /// stands further up explains what it makes fail further down.
 public enum Cause implements ProblemCode {
     NODE_SILENT("node-silent", "the node's API does not answer", "belt ls"),
+    NODE_LOCKED(
+            "node-locked",
+            "the manager waits for its unlock key",
+            "belt --host NODE docker swarm unlock"),
+    NODE_FAILED(
+            "node-failed",
+            "its beltd cannot take part in the cluster",
+            "belt logs --unit beltd NODE"),
     NODE_OUTDATED("node-outdated", "its beltd is too old to be examined", "belt node upgrade NODE"),
     NO_NETWORKS(
             "no-networks",
@@ -78,7 +86,7 @@ public enum Cause implements ProblemCode {
     NO_SHARED_NETWORK(
             "no-shared-network",
             "the client is on no network of the service",
-            "belt docker service inspect SERVICE"),
+            "belt docker service update --network-add NETWORK SERVICE"),
     NO_TASK("no-task", "no task of the service accepts connections", "belt why SERVICE"),
     TASK_SILENT("task-silent", "a task does not answer", "belt service ps SERVICE"),
     TASK_REFUSES(

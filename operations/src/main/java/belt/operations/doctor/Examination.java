@@ -2,6 +2,7 @@ package belt.operations.doctor;
 
 import belt.client.ClusterClient;
 import belt.client.NetworkFacts;
+import belt.client.NodeInfo;
 import belt.client.PathProbe;
 import belt.client.PathReport;
 import belt.client.PathReport.Heard;
@@ -63,9 +64,10 @@ public final class Examination {
     }
 
     /// A node that answered.
-    private record Known(int number, Machine machine, NetworkFacts facts, Duration ahead) {
+    private record Known(
+            int number, Machine machine, NodeInfo info, NetworkFacts facts, Duration ahead) {
         Known numbered(int place) {
-            return new Known(place, machine, facts, ahead);
+            return new Known(place, machine, info, facts, ahead);
         }
     }
 
@@ -113,13 +115,27 @@ public final class Examination {
                         .toList();
         var members = new ArrayList<Known>();
         int parallel = clusterContext.invocation().limits().parallel();
-        for (Outcome<Known> outcome : new Fanout(parallel).run(jobs)) {
+        List<Outcome<Known>> outcomes = new Fanout(parallel).run(jobs);
+        for (Outcome<Known> outcome : outcomes) {
             switch (outcome) {
                 case Outcome.Failed<Known>(var node, var problem) ->
                         unexamined.add(silent(node, problem));
                 case Outcome.Done<Known>(var node, var known) -> {
-                    if (known.facts().nodeId().isEmpty()) {
+                    String state = known.info().state();
+                    if (state.equals("locked")) {
+                        unexamined.add(
+                                Finding.of(
+                                        Cause.NODE_LOCKED,
+                                        List.of(node),
+                                        node + " has no vote and gets no tasks until then"));
+                    } else if (known.facts().nodeId().isEmpty()) {
                         say(node + " is in no cluster: left out");
+                    } else if (state.equals("error")) {
+                        unexamined.add(
+                                Finding.of(
+                                        Cause.NODE_FAILED,
+                                        List.of(node),
+                                        node + ": " + known.info().error()));
                     } else {
                         members.add(known.numbered(members.size() + 1));
                     }
@@ -128,6 +144,12 @@ public final class Examination {
         }
         if (members.isEmpty()
                 && unexamined.stream().allMatch(each -> each.cause() == Cause.NODE_SILENT)) {
+            for (Outcome<Known> outcome : outcomes) {
+                if (outcome
+                        instanceof Outcome.Failed<Known>(_, BeltException.MissingCredentials e)) {
+                    throw e;
+                }
+            }
             throw nobody(unexamined);
         }
         return members;
@@ -147,11 +169,12 @@ public final class Examination {
 
     private Known facts(Machine machine, InstantSource clock) {
         ClusterClient client = apis.of(machine);
-        client.ping(); // connects, so that the clocks are compared without the handshake's time
+        // connects, so that the clocks are compared without the handshake's time
+        NodeInfo info = client.node();
         Instant asked = clock.instant();
         NetworkFacts facts = client.networkFacts();
         Instant middle = asked.plus(Duration.between(asked, clock.instant()).dividedBy(2));
-        return new Known(0, machine, facts, Duration.between(middle, facts.time()));
+        return new Known(0, machine, info, facts, Duration.between(middle, facts.time()));
     }
 
     private static Finding silent(String node, BeltException problem) {

@@ -44,7 +44,10 @@ public record Finding(Cause cause, List<String> nodes, List<String> evidence, St
         boolean own = command.equals(Cause.FIREWALL) && !firewall;
         String template = own ? Cause.OWN_FIREWALL : command;
         // a command for one machine names the first
-        String names = template.contains(" ssh ") ? nodes.getFirst() : String.join(" ", nodes);
+        String names =
+                template.matches("belt (ssh|logs|--host) .*")
+                        ? nodes.getFirst()
+                        : String.join(" ", nodes);
         return new Finding(cause, nodes, evidence, template.replace("NODE", names));
     }
 }

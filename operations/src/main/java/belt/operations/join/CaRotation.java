@@ -92,11 +92,13 @@ public record CaRotation(Invocation invocation, Apis apis) {
                                 behind.isEmpty()
                                         ? "the rotation of the CA has not ended"
                                         : "the rotation of the CA waits for " + names)
-                        .withDetail("the cluster goes on with it; both CAs are valid until then");
+                        .withDetail(
+                                "the cluster goes on with it; both CAs are valid until then. A node that"
+                                        + " is lost for good is removed with belt node rm");
         return behind.stream()
                 .filter(node -> node.state().equals("down"))
                 .findFirst()
-                .map(node -> late.withRemedy("belt node rm " + node.hostname()))
+                .map(node -> late.withRemedy("belt doctor " + node.hostname()))
                 .orElse(late);
     }
 }

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Waits until machines that were down have recovered.
 ///
@@ -56,7 +57,19 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress) {
             clusterContext.invocation().interrupts().check();
             waiting.removeAll(ready());
             if (!waiting.isEmpty()) {
-                waiting.forEach(name -> progress.state(name, "waiting for its node to be ready"));
+                Set<String> locked =
+                        locked(
+                                machines.stream()
+                                        .filter(each -> waiting.contains(each.name()))
+                                        .toList());
+                waiting.forEach(name ->
+                        progress.state(
+                                name,
+                                locked.contains(name)
+                                        ? "is locked, waiting for: belt --host "
+                                                + name
+                                                + " docker swarm unlock"
+                                        : "waiting for its node to be ready"));
                 Deadline.in(LOOK).await(LOOK, clusterContext.invocation().interrupts()::requested);
             }
         }
@@ -100,5 +113,14 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress) {
                     .detail("the cluster does not answer: " + e.getMessage());
         }
         return ready;
+    }
+
+    private Set<String> locked(List<Machine> machines) throws InterruptedException {
+        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
+            return apis.answering(machines).stream()
+                    .filter(each -> each.membership().equals("locked"))
+                    .map(each -> each.machine().name())
+                    .collect(Collectors.toSet());
+        }
     }
 }

@@ -142,6 +142,10 @@ public final class Explainer {
         if (service.document().text("UpdateStatus", "State").endsWith("paused")) {
             reasons.add(service.document().text("UpdateStatus", "Message"));
         }
+        if (tasks.stream().anyMatch(Reasons::hasFailed)
+                && tasks.stream().allMatch(task -> task.desired().equals("shutdown"))) {
+            reasons.add("its restart policy allows no further attempt");
+        }
         reasons.addAll(Reasons.ofPlacement(verdicts));
         boolean logged = tasks.stream().anyMatch(task -> task.state().word().equals("failed"));
         return new Explanation(
@@ -174,6 +178,10 @@ public final class Explainer {
         if (node.standing() instanceof NodeSummary.Standing(_, var reachability)
                 && reachability.equals("unreachable")) {
             reasons.add("the leader does not reach its Raft server");
+            next = "belt logs --unit beltd " + name;
+        }
+        if (node.role().equals("manager") && !node.manager()) {
+            reasons.add("it is to be a manager, and has no certificate or no vote for that yet");
             next = "belt logs --unit beltd " + name;
         }
         if (!node.ready()) {

@@ -257,7 +257,12 @@ class DiagnosisTest {
         CASES.forEach(each -> tested.add(each.cause()));
         assertThat(EnumSet.range(Cause.NODE_SILENT, Cause.CLOCK_OFF))
                 .filteredOn(each -> !tested.contains(each))
-                .containsExactly(Cause.NODE_SILENT, Cause.NODE_OUTDATED, Cause.NO_NETWORKS);
+                .containsExactly(
+                        Cause.NODE_SILENT,
+                        Cause.NODE_LOCKED,
+                        Cause.NODE_FAILED,
+                        Cause.NODE_OUTDATED,
+                        Cause.NO_NETWORKS);
     }
 
     @Test

@@ -93,6 +93,7 @@ final class Doctor implements Command {
     private static void repair(
             Call call, Apis apis, List<Machine> machines, Map<String, String> repairs)
             throws InterruptedException {
+        repairs.forEach((node, why) -> call.out().say(node + ": " + why));
         call.prompt()
                 .confirm("Restore the networks of " + Words.count(repairs.size(), "node") + "?");
         try (var _ = call.interrupts().during("belt doctor --fix")) {

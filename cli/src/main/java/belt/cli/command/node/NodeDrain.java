@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.client.NodeSummary;
+import belt.core.BeltException;
 import belt.core.NameRanges;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
@@ -40,6 +41,11 @@ final class NodeDrain implements Command {
             call.out().say("waiting until the tasks of " + NameRanges.of(names) + " run elsewhere");
             try (var _ = call.interrupts().during(call.again())) {
                 new Evacuation(clusterContext, apis).drain(nodes);
+            } catch (BeltException.Refused e) {
+                throw e.withDetail(
+                        "the nodes have their availability back; tasks that have moved stay where they are. To drain all the same:"
+                                + " belt node update --availability drain "
+                                + String.join(" ", names));
             }
             names.forEach(call.out()::line);
             return Exit.DONE;

@@ -65,7 +65,12 @@ final class CfsslClient implements ExternalSigner {
                 try {
                     return post(server, request);
                 } catch (IOException e) {
-                    failures.add(server.url() + ": " + e.getMessage());
+                    Object profile = request.get("profile");
+                    failures.add(
+                            server.url()
+                                    + (profile == null ? "" : ", profile " + profile)
+                                    + ": "
+                                    + e.getMessage());
                 }
             }
             throw failed(String.join("; ", failures));

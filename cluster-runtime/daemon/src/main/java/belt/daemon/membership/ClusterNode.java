@@ -169,7 +169,14 @@ public final class ClusterNode implements AutoCloseable {
             if (state.kind() != LocalState.Kind.LOCKED) {
                 throw new BeltException.Conflict(DaemonProblem.NOT_LOCKED, "swarm is not locked");
             }
-            resume(folder.unlock(presented));
+            NodeIdentity unlocked = folder.unlock(presented);
+            try {
+                resume(unlocked);
+            } catch (BeltException e) { // a full disk, for example: it can be unlocked again later
+                nodeRoles.stop();
+                identity.clear();
+                throw e;
+            }
         } finally {
             lock.unlock();
         }

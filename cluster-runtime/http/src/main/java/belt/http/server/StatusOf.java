@@ -6,16 +6,25 @@ import java.util.Map;
 /// Maps failures of other modules to Docker's responses: the category determines the status, and the gRPC prefix of
 /// SwarmKit's texts.
 final class StatusOf {
-    /// Codes whose status in Docker differs from their category's; they are those of `belt.control` and `belt.store`.
+    /// Codes whose status in Docker differs from their category's, from modules that this one does not import.
     private static final Map<String, Integer> SPECIAL =
             Map.of(
-                    "control.predefined-network", 403,
-                    "control.not-attachable", 403,
-                    "control.out-of-sequence", 500,
-                    "control.unsupported", 501,
-                    "store.not-leader", 500,
-                    "store.no-leader", 500,
-                    "store.log-closed", 500);
+                    "control.predefined-network",
+                    403,
+                    "control.not-attachable",
+                    403,
+                    "control.out-of-sequence",
+                    500,
+                    "control.unsupported",
+                    501,
+                    "pki.external-ca",
+                    400,
+                    "store.not-leader",
+                    500,
+                    "store.no-leader",
+                    500,
+                    "store.log-closed",
+                    500);
 
     private StatusOf() {}
 
