@@ -7,6 +7,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
+import belt.core.ShellWords;
 import belt.operations.invocation.Risk;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,7 @@ final class Apply implements Command {
     @Override
     public int run(Call call) {
         SavedPlan plan = SavedPlan.read(call.io().path(call.argument(0)));
+        requireItsCluster(call, plan);
         Planner.Result now = new Planner(runner).plan(plan.words(), call.io(), plan.cluster());
         if (!now.made()) {
             return now.exit();
@@ -65,6 +67,22 @@ final class Apply implements Command {
         return runner.run(plan.words(), call.io().withEnv(env));
     }
 
+    private static void requireItsCluster(Call call, SavedPlan plan) {
+        String meant =
+                call.find(Globals.CONTEXT).or(call.workspace()::active).orElse(plan.cluster());
+        if (!plan.cluster().isEmpty() && !meant.equals(plan.cluster())) {
+            throw new BeltException.Conflict(
+                            PlanProblem.OUTDATED,
+                            call.argument(0)
+                                    + " is a plan for cluster "
+                                    + plan.cluster()
+                                    + ", not for "
+                                    + meant)
+                    .withDetail("to carry it out there, give --context " + plan.cluster())
+                    .withRemedy("belt plan " + ShellWords.join(plan.words()));
+        }
+    }
+
     private static void requireSame(SavedPlan plan, List<String> now, String file) {
         if (now.equals(plan.lines())) {
             return;
@@ -77,8 +95,10 @@ final class Apply implements Command {
                 new BeltException.Conflict(
                         PlanProblem.OUTDATED,
                         "'" + plan.command() + "' would do something else now than in " + file);
-        more.stream().limit(SHOWN).forEach(line -> problem.withDetail("now:  " + line));
-        fewer.stream().limit(SHOWN).forEach(line -> problem.withDetail("then: " + line));
-        throw problem.withRemedy("belt plan --save " + file + " " + plan.command().substring(5));
+        var lines = new ArrayList<String>();
+        more.stream().limit(SHOWN).forEach(line -> lines.add("now:  " + line));
+        fewer.stream().limit(SHOWN).forEach(line -> lines.add("then: " + line));
+        throw problem.withDetail(String.join("\n", lines))
+                .withRemedy("belt plan --save " + file + " " + plan.command().substring(5));
     }
 }
