@@ -113,7 +113,7 @@ public final class Interrupts implements StopRequest {
     }
 
     /// Somebody cancelled the work from elsewhere: as one Ctrl-C.
-    public void cancelled() {
+    public synchronized void cancelled() {
         if (!requested()) {
             io.err().println();
             io.err().println("belt: cancelled with belt op cancel");

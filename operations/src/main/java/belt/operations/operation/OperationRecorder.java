@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 ///
 /// @param clusterContext the cluster
 /// @param command goes on with it, on any operator's machine
-/// @param cancel called once if somebody cancels it from elsewhere
+/// @param cancel called between two nodes if somebody cancels it from elsewhere
 public record OperationRecorder(ClusterContext clusterContext, String command, Runnable cancel) {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Duration FIRST_WORD = Duration.ofSeconds(1);
@@ -85,11 +85,10 @@ public record OperationRecorder(ClusterContext clusterContext, String command, R
                 }
                 ClusterOperation mine = record.get();
                 begun = true;
-                boolean cancelled = false;
+
                 while (!ended.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-                    if (beat(records, mine) && !cancelled) {
-                        cancelled = true;
-                        cancel.run();
+                    if (beat(records, mine)) {
+                        progress.afterEachNode(cancel); // none is left in the middle of a reboot
                     }
                 }
                 records.write(mine.with(end.getKey(), now(), end.getValue()));

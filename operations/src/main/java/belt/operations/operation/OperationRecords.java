@@ -19,22 +19,22 @@ import java.util.function.UnaryOperator;
 ///
 /// @param apis its machines' APIs
 public record OperationRecords(Apis apis) {
-    /// Begins a record. Those of the same command that nobody works on are replaced by it.
+    /// Begins a record. An interrupted one of the same command is continued under its number.
     ClusterOperation begin(String command, String who, Instant now) throws InterruptedException {
         var begun = new AtomicReference<ClusterOperation>();
         change(spec -> {
             List<ClusterOperation> present = of(spec);
             int last =
                     present.stream().mapToInt(each -> Integer.parseInt(each.id())).max().orElse(0);
+            String id = Integer.toString(last + 1);
             for (ClusterOperation each : present) {
-                boolean replaced = each.command().equals(command) && !each.at(now).state().active();
-                if (replaced || each.isOver(now)) {
+                if (each.command().equals(command) && each.at(now).state() == State.INTERRUPTED) {
+                    id = each.id();
+                } else if (each.isOver(now)) {
                     spec.remove("Labels", each.label());
                 }
             }
-            var fresh =
-                    new ClusterOperation(
-                            Integer.toString(last + 1), State.RUNNING, who, command, now, now, "");
+            var fresh = new ClusterOperation(id, State.RUNNING, who, command, now, now, "");
             begun.set(fresh);
             return spec.put(fresh.text(), "Labels", fresh.label());
         });

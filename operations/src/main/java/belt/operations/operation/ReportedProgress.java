@@ -13,9 +13,15 @@ final class ReportedProgress implements Progress {
     private int done;
     private int failed;
     private String latest = "";
+    private volatile Runnable afterNode = () -> {};
 
     ReportedProgress(Progress shown) {
         this.shown = shown;
+    }
+
+    /// Runs something whenever a node is finished from now on.
+    void afterEachNode(Runnable action) {
+        afterNode = action;
     }
 
     synchronized String line() {
@@ -60,12 +66,14 @@ final class ReportedProgress implements Progress {
     public void done(String node, String what) {
         count(true);
         shown.done(node, what);
+        afterNode.run();
     }
 
     @Override
     public void failed(String node, String why) {
         count(false);
         shown.failed(node, why);
+        afterNode.run();
     }
 
     @Override
