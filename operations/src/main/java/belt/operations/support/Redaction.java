@@ -25,6 +25,10 @@ final class Redaction {
                     Pattern.compile(
                             "(?i)((?:passw(?:or)?d|passphrase|secret|token|api[_-]?key|access[_-]?key)[\"']?\\s?[=:]\\s?[\"']?)"
                                     + "[^\\s\"',;]+"),
+                    Pattern.compile("([?&]p=)[^&\\s\"']+"),
+                    Pattern.compile(
+                            "(?i)(--[a-z-]{0,40}(?:password|passphrase|secret|token) )\\S+"),
+                    Pattern.compile("( (?:-u|--user) [^\\s:]+:)\\S+"),
                     Pattern.compile("(?i)(authorization: (?:basic|bearer) )\\S+"));
 
     private Redaction() {}
@@ -54,11 +58,19 @@ final class Redaction {
             }
             case List<?> list -> {
                 var clean = new ArrayList<@Nullable Object>();
-                list.forEach(each ->
-                        clean.add(
-                                name.equals("Env")
-                                        ? variable(String.valueOf(each))
-                                        : document("", each)));
+                String before = "";
+                for (Object each : list) {
+                    String word = each instanceof String text ? text : "";
+                    boolean secret =
+                            before.startsWith("-")
+                                    && (SecretWords.isSecret(before)
+                                            || before.matches("-u|--user") && word.contains(":"));
+                    clean.add(
+                            secret
+                                    ? HIDDEN
+                                    : name.equals("Env") ? variable(word) : document("", each));
+                    before = word;
+                }
                 yield clean;
             }
             case String text when SecretWords.isSecret(name) && !text.isEmpty() -> HIDDEN;

@@ -34,10 +34,24 @@ class RedactionTest {
     void documentsLoseTheValuesOfVariables() {
         Object service =
                 Map.of(
-                        "Name", "web",
-                        "Env", List.of("MODE=hunter2", "PLAIN"),
-                        "Args", List.of("--password=s3cr3t", "--port=80"),
-                        "Labels", Map.of("api-token", "t0ken", "team", "shop"));
+                        "Name",
+                        "web",
+                        "Env",
+                        List.of("MODE=hunter2", "PLAIN"),
+                        "Args",
+                        List.of(
+                                "--password=s3cr3t",
+                                "--port=80",
+                                "--password",
+                                "hunter2",
+                                "-u",
+                                "bob:p4ss"),
+                        "Test",
+                        List.of(
+                                "CMD-SHELL",
+                                "curl -u bob:p4ss --token t0ken http://db/?u=a&p=s3cr3t"),
+                        "Labels",
+                        Map.of("api-token", "t0ken", "team", "shop"));
         assertThat(Json.compact(Redaction.document(service)))
                 .doesNotContain(PLANTED)
                 .contains("MODE=", "PLAIN", "--port=80", "shop");
