@@ -3,6 +3,7 @@ package belt.operations.object;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
+import belt.core.BeltException;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.api.SpecDiff;
@@ -27,9 +28,7 @@ public record ObjectPlan(StackPlan stack, Map<String, JsonObject> nodes, List<St
         nodeLines = List.copyOf(nodeLines);
     }
 
-    /// Compares them with a cluster.
-    ///
-    /// @throws belt.core.BeltException.NotFound if it has no such node
+    /// Compares them with a cluster. Nodes that it does not have are named and left out.
     public static ObjectPlan of(ClusterObjects objects, ClusterClient client) {
         var spec =
                 new StackSpec(
@@ -43,7 +42,13 @@ public record ObjectPlan(StackPlan stack, Map<String, JsonObject> nodes, List<St
         var lines = new ArrayList<String>();
         objects.nodes()
                 .forEach((name, wanted) -> {
-                    NodeSummary node = client.requireNode(name);
+                    NodeSummary node;
+                    try {
+                        node = client.requireNode(name);
+                    } catch (BeltException.NotFound _) {
+                        lines.add("= node " + name + "  is not in this cluster: left out");
+                        return;
+                    }
                     List<String> differences =
                             SpecDiff.lines(node.spec(), over(node.spec(), wanted));
                     if (differences.isEmpty()) {

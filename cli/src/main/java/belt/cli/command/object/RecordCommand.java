@@ -12,6 +12,7 @@ import belt.operations.object.ChangeRecorder;
 import belt.operations.object.ClusterObjects;
 import belt.operations.object.ObjectProblem;
 import java.io.IOException;
+import java.nio.file.Files;
 
 /// `belt record`.
 final class RecordCommand implements Command {
@@ -51,6 +52,9 @@ final class RecordCommand implements Command {
         if (call.planning()) {
             call.out().plan("+ file " + file);
             return Exit.DONE;
+        }
+        if (Files.exists(call.io().path(file))) {
+            call.prompt().confirm("Replace " + file + "?");
         }
         try {
             AtomicFile.of(call.io().path(file))
