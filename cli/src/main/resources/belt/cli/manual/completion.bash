@@ -36,6 +36,7 @@ _belt() {
         arguments=''
         _belt_options "$command" || true
     fi
+    [[ $arguments != *SERVICE* ]] || offers+=$'\n'$(sh -c "$_belt_names" belt services "$context" 2>/dev/null)
     case $arguments in
     *SELECTOR* | *NODE* | *PATTERN*)
         offers+=$'\n'$(sh -c "$_belt_names" belt machines "$context" 2>/dev/null || "${COMP_WORDS[0]}" ls -o name 2>/dev/null)

@@ -43,6 +43,7 @@ function _belt_complete
         set -l parts (string split -m 1 : -- $entry)
         printf '%s\t%s\n' (string replace -r '=.*' '' -- $parts[1]) $parts[2]
     end
+    string match -q -- '*SERVICE*' "$arguments"; and sh -c "$_belt_names" belt services "$context" 2>/dev/null
     switch $arguments
         case '*SELECTOR*' '*NODE*' '*PATTERN*'
             sh -c "$_belt_names" belt machines "$context" 2>/dev/null; or $words[1] ls -o name 2>/dev/null

@@ -40,6 +40,7 @@ _belt() {
         arguments=''
         _belt_options "$command"
     fi
+    [[ $arguments != *SERVICE* ]] || compadd -- ${(f)"$(sh -c "$_belt_names" belt services "$context" 2>/dev/null)"}
     case $arguments in
     *SELECTOR* | *NODE* | *PATTERN*)
         compadd -- "${(f)$(sh -c "$_belt_names" belt machines "$context" 2>/dev/null || "${words[1]}" ls -o name 2>/dev/null)}"

@@ -1,10 +1,18 @@
-# machines [CLUSTER], or clusters: their names, from the files that belt keeps
+# machines [CLUSTER], or clusters: their names, from the files that belt keeps; services [CLUSTER]: from the active node
 at=$PWD
 while [ ! -d "$at/.belt" ]; do [ -n "$at" ] || exit 1; at=${at%/*}; done
 cd "$at/.belt" || exit 1
 if [ "$1" = clusters ]; then
     for file in */config.yml */config.yaml; do [ ! -e "$file" ] || echo "${file%/*}"; done
+    exit
+fi
+cd "./${2:-${BELT_CONTEXT:-$(sed -n "s/^cluster: *//p" active)}}" || exit 1
+if [ "$1" = services ]; then
+    node=$(sed -n "s/^host: *//p" active)
+    address=$(sed -n "/\"name\":\"$node\"/s/.*\"addresses\":\[\"\([^\"]*\)\".*/\1/p" machines.jsonl | tail -n 1)
+    [ -n "$address" ] || exit 1
+    curl -fs -m 1 --noproxy "*" --cacert certs/ca.pem --cert certs/cert.pem --key certs/key.pem "https://$address:${BELT_API_PORT:-2376}/services" |
+        grep -o "\"Spec\":{\"Name\":\"[^\"]*" | sed "s/.*\"//"
 else
-    cluster=${2:-${BELT_CONTEXT:-$(sed -n "s/^cluster: *//p" active)}}
-    sed -n "s/\"name\":\"\([^\"]*\)\".*/\n\1/;s/^.*\n//p" "$cluster/machines.jsonl"
+    sed -n "s/\"name\":\"\([^\"]*\)\".*/\n\1/;s/^.*\n//p" machines.jsonl
 fi

@@ -22,12 +22,12 @@ abstract class CaChecks {
     @Order(1)
     void aCaOfOnesOwnIsCheckedAndThenUsed() throws Exception {
         sh.ok(
-"""
-root() { openssl req -x509 -newkey rsa:2048 -nodes -subj "/O=Example/CN=$1" -days $2 -keyout $1.key -out $1.pem; }
-root own 3000
-root brief 30
-sed -i 's/$/\\r/' own.pem own.key
-""");
+                """
+                root() { openssl req -x509 -newkey rsa:2048 -nodes -subj "/O=Example/CN=$1" -days $2 -keyout $1.key -out $1.pem; }
+                root own 3000
+                root brief 30
+                sed -i 's/$/\\r/' own.pem own.key
+                """);
         String rotate = "belt swarm ca --rotate --ca-cert ";
         assertThat(sh.fails(2, rotate + "own.pem --ca-key brief.key"))
                 .contains("the key is not the one of");
@@ -45,17 +45,17 @@ sed -i 's/$/\\r/' own.pem own.key
     void anExternalCaSignsAndCertifiesItsSuccessor() throws Exception {
         String host = sh.ssh("node1", "echo ${SSH_CLIENT%% *}");
         sh.ok(
-"""
-openssl ecparam -name prime256v1 -genkey -noout -out external.key
-openssl req -x509 -key external.key -subj /CN=external -days 3000 -out external.pem
-openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=cfssl -CA external.pem -CAkey external.key \\
-    -addext subjectAltName=IP:HOST -keyout server.key -out server.pem
-cat own.pem external.pem >clients.pem
-echo '{"signing": {
-  "default": {"expiry": "720h", "usages": ["digital signature", "server auth", "client auth"]},
-  "profiles": {"web": {"expiry": "720h", "usages": ["digital signature", "server auth"]},
-    "CA": {"expiry": "720h", "usages": ["cert sign"], "is_ca": true, "ca_constraint": {"is_ca": true}}}}}' >cfssl.json
-"""
+                """
+                openssl ecparam -name prime256v1 -genkey -noout -out external.key
+                openssl req -x509 -key external.key -subj /CN=external -days 3000 -out external.pem
+                openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=cfssl -CA external.pem -CAkey external.key \\
+                    -addext subjectAltName=IP:HOST -keyout server.key -out server.pem
+                cat own.pem external.pem >clients.pem
+                echo '{"signing": {
+                  "default": {"expiry": "720h", "usages": ["digital signature", "server auth", "client auth"]},
+                  "profiles": {"web": {"expiry": "720h", "usages": ["digital signature", "server auth"]},
+                    "CA": {"expiry": "720h", "usages": ["cert sign"], "is_ca": true, "ca_constraint": {"is_ca": true}}}}}' >cfssl.json
+                """
                         .replace("HOST", host));
         String rotate =
                 "docker swarm ca --rotate --ca-cert external.pem --external-ca protocol=cfssl,url=https://"

@@ -86,13 +86,13 @@ abstract class DoctorChecks {
                     new Fault(
                             "a stale forwarding entry",
                             "entry-changed",
-"""
-for n in $(ip netns list | cut -d' ' -f1); do
-    bridge -n $n fdb | grep -v ^00:00 | grep ' dst ' | while read mac _ device _; do
-        bridge -n $n fdb replace $mac dev $device dst ${SSH_CLIENT%% *} self permanent
-    done
-done
-""",
+                            """
+                            for n in $(ip netns list | cut -d' ' -f1); do
+                                bridge -n $n fdb | grep -v ^00:00 | grep ' dst ' | while read mac _ device _; do
+                                    bridge -n $n fdb replace $mac dev $device dst ${SSH_CLIENT%% *} self permanent
+                                done
+                            done
+                            """,
                             ""),
                     new Fault(
                             "a wrong address",
@@ -109,25 +109,23 @@ done
                             "4789 taken",
                             "data-port-taken",
                             STOP
-                                    +
-"""
-for n in $(ip netns list | cut -d' ' -f1); do
-    for device in $(ip -n $n -br link show type vxlan | sed 's/[@ ].*//'); do ip -n $n link del $device; done
-done
-perl -MIO::Socket::INET -e '1 until $s = IO::Socket::INET->new(LocalPort => 4789, Proto => "udp");
-    if ($pid = fork) { print $pid } else { sleep 600 }' >/tmp/holder 2>&1 </dev/null
-"""
+                                    + """
+                                    for n in $(ip netns list | cut -d' ' -f1); do
+                                        for device in $(ip -n $n -br link show type vxlan | sed 's/[@ ].*//'); do ip -n $n link del $device; done
+                                    done
+                                    perl -MIO::Socket::INET -e '1 until $s = IO::Socket::INET->new(LocalPort => 4789, Proto => "udp");
+                                        if ($pid = fork) { print $pid } else { sleep 600 }' >/tmp/holder 2>&1 </dev/null
+                                    """
                                     + START,
                             "kill $(cat /tmp/holder)"),
                     new Fault(
                             "a clock ten minutes ahead",
                             "clock-off",
                             STOP
-                                    +
-"""
-sed -i '2i export LD_PRELOAD=/tmp/faketime.so FAKETIME=+10m FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0' \\
-    /opt/belt/current/bin/beltd
-"""
+                                    + """
+                                    sed -i '2i export LD_PRELOAD=/tmp/faketime.so FAKETIME=+10m FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0' \\
+                                        /opt/belt/current/bin/beltd
+                                    """
                                     + START,
                             "sed -i 2d /opt/belt/current/bin/beltd"),
                     new Fault(
@@ -167,12 +165,12 @@ sed -i '2i export LD_PRELOAD=/tmp/faketime.so FAKETIME=+10m FAKETIME_DONT_FAKE_M
     @Order(2)
     Stream<DynamicTest> eachFaultHasOneCause() {
         sh.ok(
-"""
-belt scp /usr/lib/*/faketime/libfaketime.so.1 node4:/tmp/faketime.so
-belt ssh node3 -- tar -c -C /var/lib/belt certificates >node3.tar
-belt scp node3.tar node4:/tmp/
-belt exec 'node[1:3]' -- ip route replace 172.30.9.0/24 dev eth0 # where nobody answers
-""");
+                """
+                belt scp /usr/lib/*/faketime/libfaketime.so.1 node4:/tmp/faketime.so
+                belt ssh node3 -- tar -c -C /var/lib/belt certificates >node3.tar
+                belt scp node3.tar node4:/tmp/
+                belt exec 'node[1:3]' -- ip route replace 172.30.9.0/24 dev eth0 # where nobody answers
+                """);
         return FAULTS.stream().map(each -> DynamicTest.dynamicTest(each.name(), () -> check(each)));
     }
 

@@ -27,13 +27,13 @@ abstract class ManagerChecks {
                 "0");
         sh.ssh(
                 "node3",
-"""
-/etc/belt/supervise stop beltd
-for file in /var/lib/belt/raft/group/*/sm/snapshot.*[0-9]; do
-    case $file in *.md5) ;; *) printf damage | dd of=$file bs=1 seek=100 conv=notrunc ;; esac
-done
-/etc/belt/supervise start beltd
-""");
+                """
+                /etc/belt/supervise stop beltd
+                for file in /var/lib/belt/raft/group/*/sm/snapshot.*[0-9]; do
+                    case $file in *.md5) ;; *) printf damage | dd of=$file bs=1 seek=100 conv=notrunc ;; esac
+                done
+                /etc/belt/supervise start beltd
+                """);
         sh.await("on node3 node ls 2>&1", ".*Swarm is encrypted and needs to be unlocked.*");
         assertThat(sh.fails(1, "belt doctor node3"))
                 .contains("fix: belt --host node3 docker swarm unlock");

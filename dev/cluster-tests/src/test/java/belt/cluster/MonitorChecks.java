@@ -29,26 +29,26 @@ abstract class MonitorChecks {
     @Order(1)
     void prometheusFindsEveryNodeAndAnswersTheDashboard() throws Exception {
         sh.ok(
-"""
-image() { # NAME PROGRAM…
-    programs="/bin/busybox $(which "${@:2}")"
-    mkdir -p root/usr/bin root/bin root/tmp
-    for tool in sh cat sleep; do ln -sf /bin/busybox root/bin/$tool; done
-    cp --parents -L $programs $(ldd $(which "${@:2}") | grep -o '/lib[^ ]*' | sort -u) root
-    tar -c -C root . | on node4 import -c "ENTRYPOINT [\\"$2\\"]" - $1
-    rm -r root
-}
-named() { grep -ho "$1:v*[0-9]*\\.[0-9.]*" "$CLONE"/examples/monitor*/compose.yaml | sort -u; }
-image $(named prom/prometheus) prometheus
-image $(named influxdb) influxd influx
-on node4 tag hello $(named grafana/grafana)
-for n in node{1..4}; do
-    on $n run --name made --entrypoint sh hello -c 'busybox ln -s busybox /bin/cat; echo exec busybox sleep 1h >/bin/telegraf; busybox chmod +x /bin/telegraf'
-    on $n commit made $(named telegraf)
-    on $n rm made
-done
-belt monitor up node4
-""");
+                """
+                image() { # NAME PROGRAM…
+                    programs="/bin/busybox $(which "${@:2}")"
+                    mkdir -p root/usr/bin root/bin root/tmp
+                    for tool in sh cat sleep; do ln -sf /bin/busybox root/bin/$tool; done
+                    cp --parents -L $programs $(ldd $(which "${@:2}") | grep -o '/lib[^ ]*' | sort -u) root
+                    tar -c -C root . | on node4 import -c "ENTRYPOINT [\\"$2\\"]" - $1
+                    rm -r root
+                }
+                named() { grep -ho "$1:v*[0-9]*\\.[0-9.]*" "$CLONE"/examples/monitor*/compose.yaml | sort -u; }
+                image $(named prom/prometheus) prometheus
+                image $(named influxdb) influxd influx
+                on node4 tag hello $(named grafana/grafana)
+                for n in node{1..4}; do
+                    on $n run --name made --entrypoint sh hello -c 'busybox ln -s busybox /bin/cat; echo exec busybox sleep 1h >/bin/telegraf; busybox chmod +x /bin/telegraf'
+                    on $n commit made $(named telegraf)
+                    on $n rm made
+                done
+                belt monitor up node4
+                """);
         String api = "http://prometheus:9090/api/v1/query?query=";
         sh.await(fromGrafana(api, "sum(up)"), ".*,\"4\"].*");
         for (String query : queries("monitor", "expr")) {

@@ -23,11 +23,11 @@ abstract class ObservationChecks {
     @Order(1)
     void changesAreUndoneOrRefusedWithTheReason() throws Exception {
         String state =
-"""
-docker service inspect -f '{{json .Spec}}' idle
-docker node inspect -f '{{.Spec.Labels}}' node2
-docker network ls -f driver=overlay --format '{{.Name}}'
-""";
+                """
+                docker service inspect -f '{{json .Spec}}' idle
+                docker node inspect -f '{{.Spec.Labels}}' node2
+                docker network ls -f driver=overlay --format '{{.Name}}'
+                """;
         sh.ok("docker network create -d overlay spare");
         sh.ok("belt service create -d --name idle --replicas 0 -e PASSWORD=planted-1 hello");
         String before = sh.ok(state);
@@ -67,10 +67,10 @@ docker network ls -f driver=overlay --format '{{.Name}}'
     void aRecordedPlaybookMakesTheSameStateOnce() throws Exception {
         String spec = "docker service inspect -f '{{json .Spec}}' noted";
         sh.ok(
-"""
-belt service create -d --name noted --replicas 0 -e A=b hello
-belt record --since $(belt history -q | tail -n 1) noted.yaml
-""");
+                """
+                belt service create -d --name noted --replicas 0 -e A=b hello
+                belt record --since $(belt history -q | tail -n 1) noted.yaml
+                """);
         String recorded = sh.ok(spec);
         String play = "belt -c demo play noted.yaml -o 'jsonpath=[0].changed'";
         sh.ok("docker service rm noted; belt cluster new --driver local other; belt use other");
@@ -90,15 +90,15 @@ belt record --since $(belt history -q | tail -n 1) noted.yaml
         sh.operator()
                 .file(
                         "belt.yaml",
-"""
-cluster: demo
-provider: local
-machines:
-  - {name: node1, role: manager, size: 1gb}
-  - {name: "node[2:4]", size: 1gb}
-services:
-  late: {image: hello}
-""");
+                        """
+                        cluster: demo
+                        provider: local
+                        machines:
+                          - {name: node1, role: manager, size: 1gb}
+                          - {name: "node[2:4]", size: 1gb}
+                        services:
+                          late: {image: hello}
+                        """);
         sh.ok("on node2 swarm leave");
         String hold = " OUTPUT -p tcp --dport 2377 -j DROP"; // so that it is killed in the middle
         sh.ssh("node2", "iptables -I" + hold);
@@ -148,5 +148,23 @@ services:
         } finally {
             manage.kill();
         }
+    }
+
+    @Test
+    @Order(4)
+    void shellsCompleteTheNamesOfServices() {
+        Needs.assumeProgram("fish");
+        assertThat(
+                        sh.ok(
+"""
+set +e
+. <(belt completion bash)
+COMP_WORDS=(belt service ps w) COMP_CWORD=3 COMP_LINE='belt service ps w' COMP_POINT=17
+_belt
+echo "${COMPREPLY[@]}"
+fish -c 'belt completion fish | source; complete -C "belt service ps we"'
+""")
+                                .lines())
+                .containsExactly("web", "web");
     }
 }

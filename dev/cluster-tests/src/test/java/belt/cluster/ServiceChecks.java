@@ -37,10 +37,10 @@ abstract class ServiceChecks {
                     .contains("A valid join token is necessary to join this cluster");
         }
         sh.ok(
-"""
-on node4 swarm join --token $(docker swarm join-token -q worker) $node1:2377
-for n in node2 node3; do on $n swarm join --token $(docker swarm join-token -q manager) $node1:2377; done
-""");
+                """
+                on node4 swarm join --token $(docker swarm join-token -q worker) $node1:2377
+                for n in node2 node3; do on $n swarm join --token $(docker swarm join-token -q manager) $node1:2377; done
+                """);
         sh.awaitNodes();
         assertThat(sh.fails(1, "on node4 node ls"))
                 .contains("This node is not a swarm manager. Worker nodes can't be used");
@@ -63,13 +63,13 @@ for n in node2 node3; do on $n swarm join --token $(docker swarm join-token -q m
     void aServiceConvergesAndAnswersOnEveryNode() throws Exception {
         events = sh.begin("exec docker events --filter scope=swarm >events");
         sh.ok(
-"""
-# later tests look at what has become of these
-create() { docker service create -d --no-resolve-image "$@"; }
-create --name sick --health-cmd 'exit 1' --health-interval 1s --health-retries 1 --restart-max-attempts 1 hello
-create --name twice --restart-condition on-failure --restart-max-attempts 2 --restart-delay 1s --entrypoint busybox hello false
-for n in node{1..4}; do on $n tag hello hello:2; done
-""");
+                """
+                # later tests look at what has become of these
+                create() { docker service create -d --no-resolve-image "$@"; }
+                create --name sick --health-cmd 'exit 1' --health-interval 1s --health-retries 1 --restart-max-attempts 1 hello
+                create --name twice --restart-condition on-failure --restart-max-attempts 2 --restart-delay 1s --entrypoint busybox hello false
+                for n in node{1..4}; do on $n tag hello hello:2; done
+                """);
         assertThat(
                         sh.ok(
                                 "docker service create --name web --replicas 3 -p 8080:80"
@@ -198,28 +198,28 @@ for n in node{1..4}; do on $n tag hello hello:2; done
     @Order(9)
     void aStackHasNamesOnItsNetworkAndKeepsWhatItUses() throws Exception {
         sh.ok(
-"""
-cat >compose.yaml <<'END'
-version: "3.8"
-services:
-  api: {image: hello, networks: {n: {aliases: [backend]}}, secrets: [key]}
-  talk: {image: hello, networks: [n], entrypoint: [sh, -c, "echo ready; exec hello"]}
-networks: {n: {attachable: true}}
-secrets: {key: {external: true}}
-END
-echo secret | docker secret create key -
-docker stack deploy -c compose.yaml app
-""");
+                """
+                cat >compose.yaml <<'END'
+                version: "3.8"
+                services:
+                  api: {image: hello, networks: {n: {aliases: [backend]}}, secrets: [key]}
+                  talk: {image: hello, networks: [n], entrypoint: [sh, -c, "echo ready; exec hello"]}
+                networks: {n: {attachable: true}}
+                secrets: {key: {external: true}}
+                END
+                echo secret | docker secret create key -
+                docker stack deploy -c compose.yaml app
+                """);
         sh.awaitReplicas("app_api", 1);
         sh.awaitReplicas("app_talk", 1);
         String tasks = sh.ok("docker stack ps -q app");
         assertThat(sh.ok("docker stack deploy -c compose.yaml app"))
                 .contains("Updating service app_api");
         sh.await(
-"""
-on node4 run --rm --network app_n --entrypoint sh hello -ec 'busybox ping -c 1 api >&2
-    for name in api tasks.api backend; do busybox wget -qO- $name; done' | grep -c 'task app_api.1'
-""",
+                """
+                on node4 run --rm --network app_n --entrypoint sh hello -ec 'busybox ping -c 1 api >&2
+                    for name in api tasks.api backend; do busybox wget -qO- $name; done' | grep -c 'task app_api.1'
+                """,
                 "3");
         assertThat(sh.ok("docker service logs app_talk"))
                 .matches("app_talk\\.1\\.\\w+@node\\d    \\| ready");
@@ -237,32 +237,32 @@ on node4 run --rm --network app_n --entrypoint sh hello -ec 'busybox ping -c 1 a
     void dockersPythonLibraryChangesAServiceAndIsRefusedWithAnOldVersion() throws Exception {
         assertThat(
                         sh.ok(
-"""
-unset REQUESTS_CA_BUNDLE CURL_CA_BUNDLE
-/usr/bin/python3 - <<'END'
-import docker
-client = docker.from_env()
-first = client.services.create("hello", name="py", constraints=["node.labels.none==1"])
-def change(how):
-    while True: # the updater writes to the service too
-        try:
-            return how(client.services.get("py"))
-        except docker.errors.APIError as e:
-            if "out of sequence" not in e.explanation:
-                print(e.status_code, e.explanation)
-                return
-change(lambda s: s.update(image="hello:2"))
-change(lambda s: s.scale(3))
-change(lambda s: s.force_update())
-change(lambda s: s.update(mode=docker.types.ServiceMode("global")))
-list(first.logs(stdout=True))
-try:
-    first.scale(2)
-except docker.errors.APIError as e:
-    print(e.status_code, e.explanation)
-first.remove()
-END
-"""))
+                                """
+                                unset REQUESTS_CA_BUNDLE CURL_CA_BUNDLE
+                                /usr/bin/python3 - <<'END'
+                                import docker
+                                client = docker.from_env()
+                                first = client.services.create("hello", name="py", constraints=["node.labels.none==1"])
+                                def change(how):
+                                    while True: # the updater writes to the service too
+                                        try:
+                                            return how(client.services.get("py"))
+                                        except docker.errors.APIError as e:
+                                            if "out of sequence" not in e.explanation:
+                                                print(e.status_code, e.explanation)
+                                                return
+                                change(lambda s: s.update(image="hello:2"))
+                                change(lambda s: s.scale(3))
+                                change(lambda s: s.force_update())
+                                change(lambda s: s.update(mode=docker.types.ServiceMode("global")))
+                                list(first.logs(stdout=True))
+                                try:
+                                    first.scale(2)
+                                except docker.errors.APIError as e:
+                                    print(e.status_code, e.explanation)
+                                first.remove()
+                                END
+                                """))
                 .matches("501 .*mode change is not allowed\n500 .*update out of sequence");
     }
 
