@@ -289,7 +289,10 @@ class NodeCommandsTest {
         world.api().replaceRoot("NEXT");
         run.belt(8, "swarm", "ca", "--rotate", "--timeout", "300ms");
         assertThat(run.err)
-                .contains("the rotation of the CA waits for node1, node2", "belt node rm node2");
+                .contains(
+                        "the rotation of the CA waits for node1, node2",
+                        "belt node rm",
+                        "belt doctor node2");
     }
 
     @Test

@@ -15,7 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// A command's output: results to stdout in the requested format, messages to stderr.
 public final class Out implements Reporter {
-    private static final List<String> FORMATS =
+    /// Those without an expression.
+    public static final List<String> FORMATS =
             List.of("table", "wide", "json", "yaml", "csv", "name");
 
     private final Io io;

@@ -25,6 +25,9 @@ public final class ClusterClient implements AutoCloseable {
     /// The port of the API on every node.
     public static final int PORT = 2376;
 
+    /// How long a response may take, unless a caller says otherwise: joining takes long.
+    public static final Duration ANSWER = Duration.ofMinutes(2);
+
     private static final byte[] NOTHING = new byte[0];
     private static final int MAX_ATTEMPTS = 30;
     private static final Secret NO_LOGIN = Secret.of("");
@@ -46,15 +49,21 @@ public final class ClusterClient implements AutoCloseable {
     /// Like {@link #of(Credentials, String, Duration)}, with another port.
     public static ClusterClient of(
             Credentials credentials, String address, int port, Duration timeout) {
-        return of(credentials, address, port, timeout, "");
+        return of(credentials, address, port, timeout, ANSWER, "");
     }
 
     /// Like the above, for one command.
     ///
+    /// @param answer how long a response may take
     /// @param command is kept in the cluster's history with what it changes; empty for none
     public static ClusterClient of(
-            Credentials credentials, String address, int port, Duration timeout, String command) {
-        var waits = new Wire.Patience(timeout, Duration.ofMinutes(2));
+            Credentials credentials,
+            String address,
+            int port,
+            Duration timeout,
+            Duration answer,
+            String command) {
+        var waits = new Wire.Patience(timeout, answer);
         return new ClusterClient(new Wire(credentials, address, port, waits, command));
     }
 

@@ -62,18 +62,25 @@ public final class Apis implements AutoCloseable {
 
     private final Invocation invocation;
     private final ClusterState cluster;
+    private final Duration answer;
     private final Map<String, ClusterClient> clients = new ConcurrentHashMap<>();
     private @Nullable Credentials credentials;
     private boolean silenceSaid;
     private boolean expiryChecked;
 
-    private Apis(Invocation invocation, ClusterState cluster) {
+    private Apis(Invocation invocation, ClusterState cluster, Duration answer) {
+        this.answer = answer;
         this.invocation = invocation;
         this.cluster = cluster;
     }
 
     public static Apis of(Invocation invocation, ClusterState cluster) {
-        return new Apis(invocation, cluster);
+        return new Apis(invocation, cluster, ClusterClient.ANSWER);
+    }
+
+    /// For displays that only read, again and again: a kept connection to a node that was cut off fails within seconds.
+    public static Apis watching(Invocation invocation, ClusterState cluster) {
+        return new Apis(invocation, cluster, TIMEOUT.multipliedBy(2));
     }
 
     /// The port of the API: `BELT_API_PORT` where nodes are reached through a port mapping.
@@ -104,6 +111,7 @@ public final class Apis implements AutoCloseable {
                                 address(machine),
                                 port(invocation),
                                 TIMEOUT,
+                                answer,
                                 "belt " + String.join(" ", invocation.command())));
     }
 

@@ -1,7 +1,6 @@
 package belt.operations.dashboard;
 
 import belt.client.ClusterOverview;
-import belt.client.EventStream;
 import belt.client.EventStream.Event;
 import belt.core.BeltException;
 import belt.core.Deadline;
@@ -30,7 +29,7 @@ public final class BoardFeed implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofSeconds(2);
     private static final Duration PERIOD_OF_MANY = Duration.ofSeconds(5);
     private static final int MANY = 1_000;
-    private static final Duration BETWEEN_EXAMINATIONS = Duration.ofSeconds(30);
+    private static final Duration BETWEEN_EXAMINATIONS = Duration.ofSeconds(20);
 
     /// So many nodes are examined at once; in a larger cluster always others.
     private static final int EXAMINED = 30;
@@ -76,7 +75,7 @@ public final class BoardFeed implements AutoCloseable {
     public static BoardFeed start(Invocation invocation) throws InterruptedException {
         Invocation silent = invocation.silent();
         ClusterContext context = ClusterContext.of(silent, silent.cluster());
-        Apis apis = Apis.of(silent, context.cluster());
+        Apis apis = Apis.watching(silent, context.cluster());
         try {
             var feed = new BoardFeed(context, apis, apis.manager().client().overview());
             feed.begin("overview", feed::readOverviews);
@@ -172,10 +171,8 @@ public final class BoardFeed implements AutoCloseable {
     /// An interrupt closes the socket from which a virtual thread reads.
     private void followEvents() throws InterruptedException {
         do {
-            try (EventStream stream = apis.manager().client().events(FILTERS)) {
-                for (var event = stream.next(); event.isPresent(); event = stream.next()) {
-                    event.filter(EventText::tells).ifPresent(this::add);
-                }
+            try {
+                new EventFeed(apis).follow(FILTERS, this::add);
             } catch (BeltException _) {
                 // another manager is asked next; the overview tells if none answers
             }
@@ -183,6 +180,9 @@ public final class BoardFeed implements AutoCloseable {
     }
 
     private void add(Event event) {
+        if (!EventText.tells(event)) {
+            return;
+        }
         change(() -> {
             events.addFirst(event);
             if (events.size() > EVENTS) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Concludes what is wrong from what a dashboard knows. Pure functions.
 record Problems(Board board) {
@@ -77,11 +78,23 @@ record Problems(Board board) {
                         new Problem(
                                 true,
                                 names(nodes, "node") + " down",
-                                reason,
+                                reason + silence(nodes.getFirst()),
                                 "belt doctor "
                                         + String.join(
                                                 " ",
                                                 nodes.subList(0, Math.min(NAMED, nodes.size()))))));
+    }
+
+    /// How a node fails to answer the operator: a cut link and a stopped beltd differ there.
+    private String silence(String node) {
+        return Stream.ofNullable(board.diagnosis())
+                .flatMap(each -> each.findings().stream())
+                .filter(each -> each.cause() == Cause.NODE_SILENT)
+                .flatMap(each -> each.evidence().stream())
+                .filter(line -> line.startsWith(node + ": "))
+                .findFirst()
+                .map(line -> "; " + line)
+                .orElse("");
     }
 
     /// `node web3 is`, `nodes web3 and web4 are`, `nodes web3, web4, web5 and 9 more are`.

@@ -150,7 +150,10 @@ public final class Examination {
                     throw e;
                 }
             }
-            throw nobody(unexamined);
+            boolean all = machines.size() == clusterContext.cluster().inventory().machines().size();
+            if (all || unexamined.isEmpty()) {
+                throw nobody(unexamined);
+            }
         }
         return members;
     }

@@ -6,15 +6,16 @@ import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.CellText;
-import belt.client.EventStream;
 import belt.client.EventStream.Event;
 import belt.core.json.Json;
 import belt.operations.api.Apis;
+import belt.operations.dashboard.EventFeed;
 import belt.operations.dashboard.EventText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /// `belt events`.
 final class Events implements Command {
@@ -42,11 +43,22 @@ final class Events implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         boolean json = call.out().structured();
-        try (Apis apis = Apis.of(call.invocation(), call.cluster());
-                EventStream stream = apis.manager().client().events(filters(call.get(filter)))) {
-            for (var event = stream.next(); event.isPresent(); event = stream.next()) {
-                call.out().line(json ? data(event.get()) : text(event.get()));
-                call.io().out().flush();
+        Consumer<Event> print =
+                event -> {
+                    call.out().line(json ? data(event) : text(event));
+                    call.io().out().flush();
+                };
+        try (Apis apis = Apis.watching(call.invocation(), call.cluster())) {
+            var feed = new EventFeed(apis);
+            while (!feed.follow(filters(call.get(filter)), print)) {
+                if (Thread.interrupted()) {
+                    throw new InterruptedException();
+                }
+                call.out()
+                        .warn(
+                                feed.manager()
+                                        + " was lost: events of the last seconds may be missing");
+                feed = new EventFeed(apis);
             }
         }
         return Exit.DONE;

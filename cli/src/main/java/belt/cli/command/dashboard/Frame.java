@@ -1,5 +1,6 @@
 package belt.cli.command.dashboard;
 
+import belt.cli.output.CellText;
 import belt.cli.output.PathMatrix;
 import belt.cli.term.Tint;
 import belt.client.ClusterOverview;
@@ -200,12 +201,11 @@ record Frame(
     private List<String> problem(Problem problem) {
         Tint tint = problem.severe() ? Tint.BAD : Tint.NOTICE;
         String why = problem.why().isEmpty() ? "" : ": " + problem.why();
-        return List.of(
-                line().add(problem.severe() ? "✗ " : "! ", tint)
-                        .add(problem.what(), tint)
-                        .add(why)
-                        .toString(),
-                line().add("  try: " + problem.command(), Tint.DIM).toString());
+        StyledLine what = line().add((problem.severe() ? "✗ " : "! ") + problem.what(), tint);
+        String next = line().add("  try: " + problem.command(), Tint.DIM).toString();
+        return why.isEmpty() || CellText.width("! " + problem.what() + why) <= area.columns()
+                ? List.of(what.add(why).toString(), next)
+                : List.of(what.toString(), line().add("  " + problem.why()).toString(), next);
     }
 
     private String trend() {

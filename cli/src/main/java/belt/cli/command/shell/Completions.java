@@ -4,6 +4,7 @@ import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.Tree;
+import belt.cli.output.Out;
 import belt.cli.term.LineInput.Offer;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,9 @@ record Completions(Tree tree, Names names) {
         Spec spec = spec(done).orElse(null);
         Optional<Opt<?>> open = spec == null ? Optional.empty() : openOption(spec, done);
         if (open.isPresent()) {
+            if (open.get().longName().equals("--output")) {
+                return Out.FORMATS.stream().map(each -> new Offer(each, "format")).toList();
+            }
             return named(
                     open.get().longName().equals("--context") ? "CLUSTER" : open.get().label());
         }

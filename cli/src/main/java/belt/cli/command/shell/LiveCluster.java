@@ -12,11 +12,14 @@ import belt.operations.state.Workspace;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /// What the shell knows of the cluster in use. It is read in the background, so that neither the prompt nor the tab key
 /// waits for a manager.
 final class LiveCluster implements AutoCloseable {
     private record Seen(String cluster, String standing, Names names) {}
+
+    private static final int REFRESH_SECONDS = 5;
 
     private final Invocation invocation;
     private final Semaphore wanted = new Semaphore(0);
@@ -58,7 +61,7 @@ final class LiveCluster implements AutoCloseable {
     private void follow() {
         try {
             while (true) {
-                wanted.acquire();
+                var _ = wanted.tryAcquire(REFRESH_SECONDS, TimeUnit.SECONDS);
                 wanted.drainPermits();
                 seen = look();
             }
@@ -77,7 +80,7 @@ final class LiveCluster implements AutoCloseable {
         List<String> machines =
                 cluster.get().inventory().machines().stream().map(each -> each.name()).toList();
         String name = cluster.get().name();
-        try (Apis apis = Apis.of(invocation, cluster.get())) {
+        try (Apis apis = Apis.watching(invocation, cluster.get())) {
             ClusterOverview overview = apis.manager().client().overview();
             List<String> services = overview.services().stream().map(Service::name).toList();
             return new Seen(name, standing(overview), new Names(machines, services, clusters));
