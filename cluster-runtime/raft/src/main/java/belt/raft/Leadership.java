@@ -207,7 +207,15 @@ final class Leadership implements StoreMachine.Events {
         if (over.compareAndSet(false, true)) {
             LOG.error("manager {} failed: {}", settings.member().id(), why.getMessage());
             failure = why;
-            finish(closed(why), () -> listener.failed(why));
+            finish(
+                    new BeltException.Unreachable(
+                            StoreProblem.LOG_CLOSED,
+                            "leader "
+                                    + settings.member().id()
+                                    + " has stopped, and whether the change came through is unknown: "
+                                    + why.getMessage(),
+                            why),
+                    () -> listener.failed(why));
         }
     }
 

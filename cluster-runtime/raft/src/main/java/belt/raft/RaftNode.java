@@ -82,7 +82,12 @@ public final class RaftNode implements Proposer, AutoCloseable {
                         settings);
         status = new StatusView(division, settings, folder, machine, leadership);
         membership = new Membership(division, calls, settings, status::look);
-        connections = StaleConnections.watch(server, leadership::leading, status::peers);
+        connections =
+                StaleConnections.watch(
+                        server,
+                        leadership::leading,
+                        () -> !leadership.stopped() && division.getInfo().getLeaderId() == null,
+                        status::peers);
     }
 
     /// Starts the Raft server of a manager. Returns once it listens and its log is read; the listener is notified when

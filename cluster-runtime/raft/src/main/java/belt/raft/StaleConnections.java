@@ -19,6 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /// Replaces the leader's connections to managers that can be reached again after their link was cut. TCP repeats what
 /// was lost at growing intervals: after a cut of 30 s a connection may stay silent for 25 s more, and Ratis keeps it.
+/// A manager that has had no leader for a while replaces its own too: gRPC waits ever longer before it dials a peer
+/// that was down, and its requests for votes fail meanwhile.
 final class StaleConnections implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StaleConnections.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -29,31 +31,45 @@ final class StaleConnections implements AutoCloseable {
 
     private final RaftServer server;
     private final BooleanSupplier leading;
+    private final BooleanSupplier leaderless;
     private final Supplier<Iterable<RaftStatus.Peer>> peers;
     private final Map<NodeId, Deadline> replaced = new HashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread;
 
     private StaleConnections(
-            RaftServer server, BooleanSupplier leading, Supplier<Iterable<RaftStatus.Peer>> peers) {
+            RaftServer server,
+            BooleanSupplier leading,
+            BooleanSupplier leaderless,
+            Supplier<Iterable<RaftStatus.Peer>> peers) {
         this.server = server;
         this.leading = leading;
+        this.leaderless = leaderless;
         this.peers = peers;
         this.thread = Thread.ofVirtual().name("raft-connections").unstarted(this::run);
     }
 
     static StaleConnections watch(
-            RaftServer server, BooleanSupplier leading, Supplier<Iterable<RaftStatus.Peer>> peers) {
-        var watch = new StaleConnections(server, leading, peers);
+            RaftServer server,
+            BooleanSupplier leading,
+            BooleanSupplier leaderless,
+            Supplier<Iterable<RaftStatus.Peer>> peers) {
+        var watch = new StaleConnections(server, leading, leaderless, peers);
         watch.thread.start();
         return watch;
     }
 
     private void run() {
         try {
+            Deadline election = Deadline.in(PATIENCE);
             while (!closed.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-                if (leading.getAsBoolean()) {
-                    peers.get().forEach(this::check);
+                if (!leaderless.getAsBoolean()) {
+                    election = Deadline.in(PATIENCE);
+                }
+                if (leading.getAsBoolean() || election.passed()) {
+                    for (RaftStatus.Peer peer : peers.get()) {
+                        check(peer, election.passed() || !peer.reachable());
+                    }
                 } else {
                     replaced.clear();
                 }
@@ -63,11 +79,9 @@ final class StaleConnections implements AutoCloseable {
         }
     }
 
-    private void check(RaftStatus.Peer peer) {
+    private void check(RaftStatus.Peer peer, boolean silent) {
         Deadline patience = replaced.get(peer.id());
-        if (peer.reachable()) {
-            replaced.remove(peer.id());
-        } else if ((patience == null || patience.passed()) && accepts(peer.address())) {
+        if (silent && (patience == null || patience.passed()) && accepts(peer.address())) {
             LOG.info(
                     "replacing the connection to manager {}: it is silent, but can be reached",
                     peer.id());

@@ -37,6 +37,31 @@ class StaleConnectionsIT {
         }
     }
 
+    @Test
+    void theOnlyPossibleLeaderIsElectedOnceItsLinkIsBack() throws Exception {
+        try (var group = TestGroup.of(1, directory)) {
+            TestManager first = group.get(0);
+            TestManager far = group.create();
+            try (var link = new FlakyLink(far.settings.member().bindPort())) {
+                far.start(StartMode.JOIN);
+                first.node().addMember(far.id(), "127.0.0.1:" + link.port(), TestManager.TIMEOUT);
+                link.cut();
+                first.node().propose(Samples.create("ahead")); // so it gives the other no vote
+                first.awaitEvent("lost");
+                link.heal();
+
+                assertThat(
+                                Deadline.in(Duration.ofSeconds(40))
+                                        .await(
+                                                Duration.ofMillis(20),
+                                                () ->
+                                                        first.node().isLeader()
+                                                                || far.node().isLeader()))
+                        .isTrue();
+            }
+        }
+    }
+
     private static void await(TestGroup group, TestManager far, boolean reachable)
             throws InterruptedException {
         boolean seen =
