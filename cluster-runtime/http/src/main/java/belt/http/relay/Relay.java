@@ -121,7 +121,10 @@ final class Relay {
         if (clientGone) {
             return cause;
         }
-        throw new ApiError(502, "the server behind this one broke off: " + cause.getMessage());
+        throw new ApiError(
+                502,
+                "the engine or the leader broke off; whether the request took effect is unknown: "
+                        + cause.getMessage());
     }
 
     /// The server sees the same disconnect as if the client were connected to it directly, and reacts.

@@ -284,6 +284,9 @@ public final class Exchange {
         }
         response.getHeaders().remove(HttpHeader.CONTENT_LENGTH);
         response.getHeaders().remove(HttpHeader.TRANSFER_ENCODING);
+        if (request.getLength() > Request.getContentBytesRead(request)) {
+            with("Connection", "close"); // Jetty may close it over the rest of the body
+        }
         send(status, "application/json", ErrorBody.of(message));
     }
 
