@@ -8,6 +8,7 @@ import belt.client.PathReport;
 import belt.client.PathReport.Heard;
 import belt.client.PathReport.Manager;
 import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.Words;
@@ -103,6 +104,20 @@ public final class Examination {
         }
         boolean firewall = clusterContext.provider().can(Capability.FIREWALL);
         return Diagnosis.of(nodes, unexamined, firewall);
+    }
+
+    /// As {@link #run}, after other examinations: open dashboards make them too, for some seconds at a time.
+    public Diagnosis runInTurn(List<Machine> machines) throws InterruptedException {
+        Deadline deadline = Deadline.in(Duration.ofSeconds(30));
+        while (true) {
+            try {
+                return run(machines);
+            } catch (BeltException.Conflict e) {
+                if (!deadline.pause(Duration.ofSeconds(1))) {
+                    throw e.withRemedy("belt doctor");
+                }
+            }
+        }
     }
 
     private List<Known> facts(List<Machine> machines, List<Finding> unexamined)

@@ -25,6 +25,8 @@ record PacketWay(
         Map<String, Place> tasks,
         Map<String, ServiceForwarding> nodes,
         Diagnosis diagnosis) {
+    private static final int WIREGUARD_PORT = 51_820;
+
     /// @param service the service's name
     /// @param port published by it, `8080/tcp`; empty for a packet from a container
     /// @param from the node where the packet starts
@@ -253,22 +255,26 @@ record PacketWay(
         return Hop.of(
                 from + " → " + node,
                 "VXLAN " + network.vni() + " to " + address + ":" + network.port() + "/udp",
-                entries.or(() -> path(from, node)));
+                entries.or(() -> path(from, node, network.port() == WIREGUARD_PORT)));
     }
 
     /// What makes a path fail in either direction, since answers return on it.
-    private Optional<Finding> path(String from, String to) {
+    private Optional<Finding> path(String from, String to, boolean encrypted) {
         boolean open =
                 diagnosis.paths().stream()
                         .filter(each ->
                                 each.from().name().equals(from) && each.to().name().equals(to)
                                         || each.from().name().equals(to)
                                                 && each.to().name().equals(from))
-                        .allMatch(each -> each.state() == Path.State.OPEN);
+                        .allMatch(each ->
+                                each.state() == Path.State.OPEN
+                                        && (each.encrypted() || !encrypted));
         return open
                 ? Optional.empty()
                 : diagnosis.findings().stream()
-                        .filter(each -> each.cause().breaksPaths())
+                        .filter(each ->
+                                each.cause().breaksPaths()
+                                        || encrypted && each.cause() == Cause.LINK_CHANGED)
                         .filter(each -> each.nodes().contains(from) || each.nodes().contains(to))
                         .findFirst()
                         .or(() ->

@@ -142,13 +142,19 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
         if (path.frame() < path.wanted()) {
             return Optional.of(Cause.LARGE_PACKETS_LOST);
         }
-        if (!path.encrypted()) {
+        if (!path.encrypted() && !hasChangedLink(path.from()) && !hasChangedLink(path.to())) {
             return Optional.of(Cause.ENCRYPTED_PORT_CLOSED);
         }
         // a connection needs both directions
         return path.datagram() && (path.stream() || !both)
                 ? Optional.empty()
                 : Optional.of(Cause.PROBE_PORT_CLOSED);
+    }
+
+    /// A WireGuard interface that has lost a key explains its silence.
+    private static boolean hasChangedLink(ExaminedNode node) {
+        return node.facts().differences().stream()
+                .anyMatch(each -> NodeCauses.cause(each) == Cause.LINK_CHANGED);
     }
 
     /// Interfaces that pass less than the networks need.

@@ -133,7 +133,7 @@ public final class WayFinder {
                 clusterContext.cluster().inventory().machines().stream()
                         .filter(each -> names.contains(each.name()))
                         .toList();
-        Diagnosis diagnosis = new Examination(clusterContext, apis).run(machines);
+        Diagnosis diagnosis = new Examination(clusterContext, apis).runInTurn(machines);
         var way = new PacketWay(question, some, forwarding(machines, service), diagnosis);
         return new Way(service.name(), question.port(), way.hops(), tasks.size() - some.size());
     }

@@ -139,7 +139,7 @@ public final class SupportBundle {
 
     private String doctor(List<Machine> machines) throws InterruptedException {
         try {
-            Diagnosis diagnosis = new Examination(clusterContext, apis).run(machines);
+            Diagnosis diagnosis = new Examination(clusterContext, apis).runInTurn(machines);
             var text = new StringBuilder(diagnosis.healthy() ? "healthy\n" : "");
             diagnosis
                     .findings()

@@ -5,8 +5,6 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.core.BeltException;
-import belt.core.Deadline;
 import belt.core.Words;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
@@ -15,7 +13,6 @@ import belt.operations.doctor.Diagnosis;
 import belt.operations.doctor.Examination;
 import belt.operations.doctor.Finding;
 import belt.provider.Machine;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,7 +44,7 @@ final class Doctor implements Command {
         List<Machine> machines = NodeSelection.orAllNodes(call.invocation(), call.arguments());
         try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
             var examination = new Examination(clusterContext, apis);
-            Diagnosis diagnosis = inTurn(examination, machines);
+            Diagnosis diagnosis = examination.runInTurn(machines);
             if (call.has(fix)) {
                 Map<String, String> repairs = repairs(diagnosis);
                 if (call.planning()) {
@@ -58,26 +55,11 @@ final class Doctor implements Command {
                     call.out().say("nothing to repair");
                 } else {
                     repair(call, apis, machines, repairs);
-                    diagnosis = inTurn(examination, machines);
+                    diagnosis = examination.runInTurn(machines);
                 }
             }
             new DoctorReport(diagnosis).print(call.out());
             return diagnosis.healthy() ? Exit.DONE : Exit.FAILED;
-        }
-    }
-
-    /// Open dashboards examine the nodes too, for some seconds at a time.
-    private static Diagnosis inTurn(Examination examination, List<Machine> machines)
-            throws InterruptedException {
-        Deadline deadline = Deadline.in(Duration.ofSeconds(30));
-        while (true) {
-            try {
-                return examination.run(machines);
-            } catch (BeltException.Conflict e) {
-                if (!deadline.pause(Duration.ofSeconds(1))) {
-                    throw e.withRemedy("belt doctor");
-                }
-            }
         }
     }
 
