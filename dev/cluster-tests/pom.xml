@@ -25,6 +25,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <jvm>${project.basedir}/isolated/bin/java</jvm>
+          <environmentVariables><BUILD_JDK>${java.home}</BUILD_JDK></environmentVariables>
           <forkCount>2</forkCount>
           <reuseForks>false</reuseForks>
           <runOrder>alphabetical</runOrder>
