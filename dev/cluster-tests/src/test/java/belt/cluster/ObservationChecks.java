@@ -25,7 +25,7 @@ abstract class ObservationChecks {
         String state =
                 """
                 docker service inspect -f '{{json .Spec}}' idle
-                docker node inspect -f '{{.Spec.Labels}}' node2
+                docker node inspect -f '{{.Spec.Labels}}' node3
                 docker network ls -f driver=overlay --format '{{.Name}}'
                 """;
         sh.ok("docker network create -d overlay spare");
@@ -36,7 +36,7 @@ abstract class ObservationChecks {
                         "belt service scale -d idle=1",
                         "belt service update -d --image hello:2 idle",
                         "docker service rm idle",
-                        "docker node update --label-add a=b node2",
+                        "docker node update --label-add a=b node3",
                         "docker network create -d overlay more",
                         "docker network rm spare")) {
             sh.ok(change);
@@ -99,7 +99,7 @@ abstract class ObservationChecks {
                         services:
                           late: {image: hello}
                         """);
-        sh.ok("on node2 swarm leave");
+        sh.ok("on node2 swarm leave; docker node rm --force node2");
         String hold = " OUTPUT -p tcp --dport 2377 -j DROP"; // so that it is killed in the middle
         sh.ssh("node2", "iptables -I" + hold);
         Running up = sh.begin("exec belt up -y belt.yaml");

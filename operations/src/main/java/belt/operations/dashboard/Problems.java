@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Concludes what is wrong from what a dashboard knows. Pure functions.
 record Problems(Board board) {
@@ -87,7 +87,7 @@ record Problems(Board board) {
 
     /// How a node fails to answer the operator: a cut link and a stopped beltd differ there.
     private String silence(String node) {
-        return Stream.ofNullable(board.diagnosis())
+        return Optional.ofNullable(board.diagnosis()).stream()
                 .flatMap(each -> each.findings().stream())
                 .filter(each -> each.cause() == Cause.NODE_SILENT)
                 .flatMap(each -> each.evidence().stream())
