@@ -86,6 +86,8 @@ final class RatisProperties {
         // a new member may vote once its lag is this small: the vote of one that lags would stall
         // every commit
         RaftServerConfigKeys.setStagingCatchupGap(keys, 10);
+        // a new manager on a busy machine needs seconds for its first answer
+        RaftServerConfigKeys.setStagingTimeout(keys, time(Duration.ofSeconds(10)));
         // a machine that was suspended for a minute must not lose its Raft server: elections handle
         // that
         RaftServerConfigKeys.setCloseThreshold(keys, time(Duration.ofDays(1)));
