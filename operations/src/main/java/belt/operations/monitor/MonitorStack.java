@@ -210,7 +210,7 @@ public final class MonitorStack {
         if (!otherwise.isEmpty() && writes() && !Files.exists(path)) {
             clusterContext.cluster().writePrivate(file, otherwise.getBytes(StandardCharsets.UTF_8));
         }
-        return Files.exists(path) ? text(path) : "made by belt monitor up"; // in a plan
+        return Files.exists(path) ? text(path) : "not-made-yet"; // in a plan
     }
 
     private List<String> managers() {

@@ -46,8 +46,7 @@ final class Ca implements Command {
         Map<String, Object> given = own.read(call);
         if (!given.isEmpty() && !call.has(rotate)) {
             throw new BeltException.InvalidInput(
-                            CliProblem.BAD_ARGUMENTS, "--ca-cert needs --rotate")
-                    .withRemedy(call.again("--rotate"));
+                    CliProblem.BAD_ARGUMENTS, "--ca-cert needs --rotate");
         }
         try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
             ClusterClient manager = apis.manager().client();
