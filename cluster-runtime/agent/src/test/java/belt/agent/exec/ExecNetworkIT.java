@@ -186,8 +186,9 @@ class ExecNetworkIT {
                         "ip -o -4 addr show dev eth0; cat /etc/resolv.conf; echo $PORT $PORT_81;"
                                 + " exec busybox nc -ll -p $PORT -e hostname");
 
-        Wait.until("address in log", () -> log().contains("inet 10.50.0.11/24"));
-        assertThat(log()).contains("nameserver 10.50.0.1\n", "options ndots:0\n", "80 81\n");
+        Wait.until("the last line in the log", () -> log().contains("80 81\n"));
+        assertThat(log())
+                .contains("inet 10.50.0.11/24", "nameserver 10.50.0.1\n", "options ndots:0\n");
         assertThat(status.ports()).extracting(PortConfig::published).contains(8080).hasSize(2);
         Wait.until("the process listens", () -> answers("127.0.0.1", 8080));
     }
