@@ -29,6 +29,12 @@ public final class ApiServer implements AutoCloseable {
     private static final int HEAD_LIMIT_BYTES = 256 << 10;
     private static final int IDLE_MILLIS = 30_000;
     private static final int MAX_TRANSFER_BUFFER = 65_536;
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
+    private static final int BODIES_BYTES = Math.clamp(HEAP_BYTES / 32, 8 << 20, 64 << 20);
+
+    /// One for each 256 kB of heap: a connection in a TLS handshake holds some 50 kB.
+    private static final int WAITING_CONNECTIONS = Math.clamp(HEAP_BYTES >> 18, 256, 2_048);
 
     /// All of TLS 1.3; for TLS 1.2 those with forward secrecy and authenticated encryption.
     private static final String[] CIPHER_SUITES = {
@@ -57,7 +63,9 @@ public final class ApiServer implements AutoCloseable {
     public static ApiServer start(
             List<Listener> listeners, String product, Duration headTime, ApiHandler handler) {
         Server jetty = new Server(threads(), null, buffers());
-        jetty.setHandler(new JettyEntry(handler, product, headTime.multipliedBy(3)));
+        jetty.setHandler(
+                new JettyEntry(
+                        handler, product, new BodyLimiter(headTime.multipliedBy(3), BODIES_BYTES)));
         jetty.setErrorHandler(new JsonErrors());
         jetty.setStopTimeout(0);
         ApiServer api = new ApiServer(jetty, headTime);
@@ -68,6 +76,10 @@ public final class ApiServer implements AutoCloseable {
                 case Listener.Tls tls -> api.addTls(tls);
                 case Listener.Loopback(var port) -> api.addLoopback(port);
             }
+        }
+        var slowClients = new SlowClientLimiter(jetty, WAITING_CONNECTIONS);
+        for (var connector : jetty.getConnectors()) {
+            connector.addEventListener(slowClients);
         }
         try {
             jetty.start();

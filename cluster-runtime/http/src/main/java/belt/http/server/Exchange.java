@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One request and its response. For one thread at a time, except {@link #whenClientGone}; the lock is for the watch.
 public final class Exchange {
-    private final Duration bodyTime;
+    private final BodyLimiter.Share share;
     private final Request request;
     private final Response response;
     private final Callback callback;
@@ -33,16 +33,16 @@ public final class Exchange {
     private @Nullable ClientWatch watch;
     private boolean completed;
 
-    /// @param bodyTime how long a body may take that is read as a whole
+    /// @param share limits a body that is read as a whole
     Exchange(
-            Duration bodyTime,
+            BodyLimiter.Share share,
             Request request,
             Response response,
             Callback callback,
             ApiVersion version,
             String path,
             String rawQuery) {
-        this.bodyTime = bodyTime;
+        this.share = share;
         this.request = request;
         this.response = response;
         this.callback = callback;
@@ -103,7 +103,8 @@ public final class Exchange {
 
     /// Reads the whole body; a second call returns the same bytes.
     ///
-    /// @throws ApiError 413 if it is longer than the limit in bytes, 408 if it takes too long
+    /// @throws ApiError 413 if it is longer than the limit in bytes, 408 if it takes too long, 503 if too many
+    ///     large bodies are read at once
     public byte[] body(int limit) throws IOException, InterruptedException {
         byte[] known = body;
         if (known == null) {
@@ -140,6 +141,7 @@ public final class Exchange {
         if (request.getLength() > limit) {
             throw tooLarge(limit);
         }
+        Duration bodyTime = share.time();
         // and a second more for each MiB
         Deadline deadline =
                 Deadline.in(bodyTime.plusSeconds(Math.max(0, request.getLength()) >> 20));
@@ -156,6 +158,7 @@ public final class Exchange {
                             408,
                             "request body did not arrive within " + bodyTime.toSeconds() + " s");
                 }
+                share.growTo(bytes.size() + chunk.remaining());
                 bytes.writeBytes(BufferUtil.toArray(chunk.getByteBuffer()));
             } finally {
                 chunk.release();

@@ -2,7 +2,6 @@ package belt.http.server;
 
 import belt.core.BeltException;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,12 +20,12 @@ final class JettyEntry extends Handler.Abstract {
     private static final Pattern VERSIONED = Pattern.compile("/v(\\d{1,4}\\.\\d{1,4})(/.*)");
 
     private final ApiHandler handler;
-    private final Duration bodyTime;
+    private final BodyLimiter bodies;
     private final String serverHeader;
 
-    JettyEntry(ApiHandler handler, String product, Duration bodyTime) {
+    JettyEntry(ApiHandler handler, String product, BodyLimiter bodies) {
         this.handler = handler;
-        this.bodyTime = bodyTime;
+        this.bodies = bodies;
         this.serverHeader = product + " (linux)";
     }
 
@@ -37,8 +36,9 @@ final class JettyEntry extends Handler.Abstract {
         headers.put("Docker-Experimental", "false");
         headers.put("Ostype", "linux");
         headers.put("Server", serverHeader);
-        Exchange exchange = exchange(request, response, callback);
-        try {
+        BodyLimiter.Share share = bodies.share();
+        Exchange exchange = exchange(share, request, response, callback);
+        try (share) {
             requireServed(exchange.version());
             handler.answer(exchange);
             exchange.finish();
@@ -60,7 +60,8 @@ final class JettyEntry extends Handler.Abstract {
         return true;
     }
 
-    private Exchange exchange(Request request, Response response, Callback callback) {
+    private Exchange exchange(
+            BodyLimiter.Share share, Request request, Response response, Callback callback) {
         String target = request.getHttpURI().getPathQuery();
         int mark = target.indexOf('?');
         String path = mark < 0 ? target : target.substring(0, mark);
@@ -72,7 +73,7 @@ final class JettyEntry extends Handler.Abstract {
             path = versioned.group(2);
         }
         return new Exchange(
-                bodyTime, request, response, callback, asked.orElse(ApiVersion.MAX), path, query);
+                share, request, response, callback, asked.orElse(ApiVersion.MAX), path, query);
     }
 
     private static void requireServed(ApiVersion asked) {

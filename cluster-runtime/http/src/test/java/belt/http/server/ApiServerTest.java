@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -178,6 +179,48 @@ class ApiServerTest {
             assertThat(client.until("}")).startsWith("HTTP/1.1 408 ").contains("did not arrive");
             sender.interrupt();
             sender.join();
+        }
+    }
+
+    private ApiServer patient(ApiHandler handler) {
+        return ApiServer.start(
+                List.of(new Listener.Unix(folder.resolve("s"), "root")),
+                "Docker/0.1.0",
+                Duration.ofMinutes(10),
+                handler);
+    }
+
+    @Test
+    void thousandsOfSlowClientsDoNotLockOthersOut() throws Exception {
+        var slow = new ArrayList<RawClient>();
+        try (ApiServer _ = patient(ECHO)) {
+            for (int i = 0; i < 3_000; i++) {
+                slow.add(client().send(i % 2 == 0 ? "GET / HT" : post("Content-Length: 1000")));
+            }
+            assertThat(answer(post("Content-Length: 2") + "hi")).endsWith("POST / 1.51 hi");
+            // closed long before its time is over
+            assertThat(slow.getFirst().rest()).doesNotContain("200 OK");
+        } finally {
+            for (RawClient each : slow) {
+                each.close();
+            }
+        }
+    }
+
+    @Test
+    void largeBodiesShareABoundedMemory() {
+        var bodies = new BodyLimiter(Duration.ZERO, 8 << 20);
+        try (BodyLimiter.Share first = bodies.share();
+                BodyLimiter.Share second = bodies.share()) {
+            first.growTo(6 << 20);
+            assertThatThrownBy(() -> second.growTo(3 << 20))
+                    .isInstanceOfSatisfying(
+                            ApiError.class, e -> assertThat(e.status()).isEqualTo(503));
+            first.growTo((8 << 20) + 16_000);
+            second.growTo(16_000);
+        }
+        try (BodyLimiter.Share later = bodies.share()) {
+            later.growTo(8 << 20);
         }
     }
 
