@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -54,10 +55,15 @@ public final class LeaderForwarder {
     /// Forwards one request.
     ///
     /// @param leader the leader's Docker API
+    /// @param stillLeader whether this manager still follows that leader; if not, its answer is soon given up
     /// @param author who sent it
-    /// @throws Silent if the leader cannot be reached; the request can then be sent again
+    /// @throws Silent if the leader cannot be reached, or did not answer a read; the request can then be sent again
     /// @throws ApiError 503 if it was forwarded too often: the leadership is changing
-    public void forward(Exchange exchange, InetSocketAddress leader, ChangeAuthor author)
+    public void forward(
+            Exchange exchange,
+            InetSocketAddress leader,
+            BooleanSupplier stillLeader,
+            ChangeAuthor author)
             throws Silent, IOException, InterruptedException {
         int hops = hops(exchange.header(MARK));
         if (hops >= MAX_HOPS) {
@@ -76,7 +82,11 @@ public final class LeaderForwarder {
         if (operator != null) {
             relay.with(ClientRights.OPERATOR, operator);
         }
-        relay.run();
+        try {
+            relay.waitingWhile(stillLeader).run();
+        } catch (Relay.Unanswered e) {
+            throw new Silent(leader, e);
+        }
     }
 
     /// Sends a request to the leader and holds the response in memory.
@@ -84,14 +94,20 @@ public final class LeaderForwarder {
     /// @param body JSON, or null for none
     /// @throws Silent if the leader cannot be reached; nothing was changed then
     public Engine.Answer ask(
-            InetSocketAddress leader, String method, String target, byte @Nullable [] body)
+            InetSocketAddress leader,
+            BooleanSupplier stillLeader,
+            String method,
+            String target,
+            byte @Nullable [] body)
             throws Silent, IOException {
         // a previous leader must not forward this request: the next attempt finds the new one
         RequestHead head = new RequestHead(method, target).header(MARK, Integer.toString(MAX_HOPS));
-        return Engine.ask(
-                new ToLeader(leader, context.get()).dial(),
-                head,
-                body == null ? null : ByteBuffer.wrap(body));
+        Upstream upstream = new ToLeader(leader, context.get()).dial();
+        try (Watchdog _ = new Watchdog(upstream, stillLeader)) {
+            return Engine.ask(upstream, head, body == null ? null : ByteBuffer.wrap(body));
+        } catch (IOException e) {
+            throw method.equals("GET") ? new Silent(leader, e) : e;
+        }
     }
 
     private static String encoded(String text) {

@@ -5,6 +5,7 @@ import belt.http.server.Exchange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -49,6 +50,7 @@ final class Relay {
     private final boolean repeatable;
     private volatile boolean clientGone;
     private @Nullable String streamType;
+    private @Nullable BooleanSupplier expected;
 
     Relay(Exchange exchange, Dialer dialer, String target, @Nullable ByteBuffer replacement) {
         this.exchange = exchange;
@@ -75,6 +77,20 @@ final class Relay {
         streamType = type;
     }
 
+    /// Waits for the head of the response only while the condition holds. A request that can be repeated then ends with
+    /// {@link Unanswered}, as it does if the server breaks off.
+    Relay waitingWhile(BooleanSupplier condition) {
+        expected = condition;
+        return this;
+    }
+
+    /// The server did not answer a request that changes nothing.
+    static final class Unanswered extends IOException {
+        private Unanswered(IOException cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+
     void run() throws IOException, InterruptedException {
         exchange.mayBeSilent();
         RetainableByteBuffer pooled =
@@ -97,12 +113,14 @@ final class Relay {
         ResponseReader response = new ResponseReader(upstream, buffer, is("HEAD"));
         boolean keep = false;
         try {
-            try {
+            try (Watchdog _ = expected == null ? null : new Watchdog(upstream, expected)) {
                 upstream.write(head.bytes());
                 body.send(upstream, () -> exchange.whenClientGone(() -> hangUp(upstream)));
                 response.readHead();
             } catch (IOException e) {
-                if (mayBeStale && !response.anyByte()) {
+                if (mayBeStale
+                        && !response.anyByte()
+                        && (expected == null || expected.getAsBoolean())) {
                     return false;
                 }
                 throw broken(e);
@@ -120,6 +138,9 @@ final class Relay {
     private IOException broken(IOException cause) {
         if (clientGone) {
             return cause;
+        }
+        if (repeatable && expected != null) {
+            return new Unanswered(cause);
         }
         throw new ApiError(
                 502,

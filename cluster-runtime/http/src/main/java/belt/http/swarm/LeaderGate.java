@@ -11,6 +11,7 @@ import belt.http.server.Router;
 import belt.model.NodeId;
 import belt.store.Store;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +75,11 @@ public final class LeaderGate {
             }
             case LocalNode.Standing.Following(var store, var leader) -> {
                 try {
-                    forwarder.forward(exchange, leader, Requester.of(exchange, hostname(store)));
+                    forwarder.forward(
+                            exchange,
+                            leader,
+                            () -> follows(leader),
+                            Requester.of(exchange, hostname(store)));
                     lastWaitTimedOut = false;
                 } catch (LeaderForwarder.Silent e) {
                     return Rpc.unavailable(String.valueOf(e.getMessage()));
@@ -101,6 +106,11 @@ public final class LeaderGate {
             case LocalNode.Standing.NotMember _ -> throw ApiError.unavailable(NOT_MEMBER);
         }
         return null;
+    }
+
+    private boolean follows(InetSocketAddress leader) {
+        return node.standing() instanceof LocalNode.Standing.Following(_, var now)
+                && now.equals(leader);
     }
 
     private String hostname(Store store) {
@@ -139,7 +149,8 @@ public final class LeaderGate {
                 }
                 case LocalNode.Standing.Following(_, var leader) -> {
                     try {
-                        Engine.Answer answer = forwarder.ask(leader, method, target, body);
+                        Engine.Answer answer =
+                                forwarder.ask(leader, () -> follows(leader), method, target, body);
                         if (answer.status() < 400) {
                             lastWaitTimedOut = false;
                             return Optional.of(answer.json());

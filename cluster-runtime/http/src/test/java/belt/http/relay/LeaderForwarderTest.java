@@ -72,7 +72,9 @@ class LeaderForwarderTest {
                 List.of(new Listener.Unix(folder.resolve("s"), "belt")),
                 "Docker/0.1.0",
                 Duration.ofSeconds(5),
-                exchange -> forwarder.forward(exchange, leader, new ChangeAuthor("ada", "x")));
+                exchange ->
+                        forwarder.forward(
+                                exchange, leader, () -> true, new ChangeAuthor("ada", "x")));
     }
 
     private static SSLContext clientContext() {
