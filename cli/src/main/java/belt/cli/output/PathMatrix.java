@@ -15,7 +15,8 @@ public record PathMatrix(Diagnosis diagnosis) {
 
     private record Pair(String from, String to) {}
 
-    /// A line for each sender, a column for each receiver: `.` for all packets, `!` for small ones only, `X` for none.
+    /// A line for each sender, a column for each receiver: `.` for all packets, `!` for small ones only, `e` for all but
+    /// encrypted ones, `X` for none.
     public List<String> lines() {
         List<String> nodes = shown();
         if (nodes.size() < 2) {
@@ -66,6 +67,7 @@ public record PathMatrix(Diagnosis diagnosis) {
             case null -> " ";
             case OPEN -> ".";
             case SMALL_ONLY -> "!";
+            case UNENCRYPTED_ONLY -> "e";
             case CLOSED -> "X";
         };
     }

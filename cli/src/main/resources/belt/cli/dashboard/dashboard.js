@@ -260,8 +260,13 @@ function showPaths() {
     name.scope = 'row';
     row.append(name, ...nodes.map(to => {
       const state = closed.get(`${from}\n${to}`);
-      const cell = make('td', state ? 'bad' : 'good', from === to ? '' : state ? (state === 'closed' ? '✗' : '!') : '·');
-      if (from !== to) cell.title = `${from} → ${to}: ${state ? (state === 'closed' ? 'nothing arrives' : 'only small packets arrive') : 'open'}`;
+      const [sign, meaning] = {
+        closed: ['✗', 'nothing arrives'],
+        small_only: ['!', 'only small packets arrive'],
+        unencrypted_only: ['e', 'packets of encrypted networks are lost'],
+      }[state] ?? ['·', 'open'];
+      const cell = make('td', state ? 'bad' : 'good', from === to ? '' : sign);
+      if (from !== to) cell.title = `${from} → ${to}: ${meaning}`;
       return cell;
     }));
     return row;

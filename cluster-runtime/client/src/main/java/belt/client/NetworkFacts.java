@@ -16,6 +16,7 @@ import java.util.List;
 /// @param addresses the node's own
 /// @param overlaps the cluster's subnets that the node also reaches by another way
 /// @param differences what others changed in the kernel, and what the kernel refuses
+/// @param disks of beltd and of the engine; empty if the node is too old to say
 public record NetworkFacts(
         String nodeId,
         String dataPath,
@@ -27,7 +28,11 @@ public record NetworkFacts(
         Usage neighbours,
         List<Address> addresses,
         List<Overlap> overlaps,
-        List<Difference> differences) {
+        List<Difference> differences,
+        List<Disk> disks) {
+    /// The file system of a folder that the node writes to.
+    public record Disk(String folder, long freeBytes) {}
+
     /// @param limit 0 if unknown
     /// @param overflows how often an entry was refused since the system's start, if the kernel counts that
     public record Usage(long entries, long limit, long overflows) {
@@ -56,6 +61,7 @@ public record NetworkFacts(
         addresses = List.copyOf(addresses);
         overlaps = List.copyOf(overlaps);
         differences = List.copyOf(differences);
+        disks = List.copyOf(disks);
     }
 
     static NetworkFacts of(JsonObject facts) {
@@ -82,6 +88,9 @@ public record NetworkFacts(
                                         each.text("Subnet"),
                                         each.text("Route")))
                         .toList(),
-                facts.objects("Differences").stream().map(Difference::of).toList());
+                facts.objects("Differences").stream().map(Difference::of).toList(),
+                facts.objects("Disks").stream()
+                        .map(each -> new Disk(each.text("Folder"), each.number("FreeBytes")))
+                        .toList());
     }
 }

@@ -77,6 +77,12 @@ public enum Cause implements ProblemCode {
             "a network's addresses are in use outside of the cluster",
             "belt docker network create --driver overlay --subnet RANGE NAME"),
     CLOCK_OFF("clock-off", "the clock is wrong", "belt ssh NODE sudo timedatectl set-ntp true"),
+    DISK_FULL("disk-full", "the disk is full", "belt ssh NODE df -h"),
+    RAFT_PORT_CLOSED("raft-port-closed", "the manager does not hear the leader", Cause.FIREWALL),
+    NO_QUORUM(
+            "no-quorum",
+            "the managers have no leader, so the cluster accepts no changes",
+            "belt help doctor.no-quorum"),
     PORT_TAKEN(
             "port-taken",
             "another program of the node has the published port",

@@ -23,7 +23,10 @@ public record Diagnosis(List<String> nodes, List<Path> paths, List<Finding> find
     /// @param unexamined findings about nodes that could not be examined
     /// @param firewall whether the cluster's provider has a firewall
     static Diagnosis of(
-            List<ExaminedNode> nodes, Collection<Finding> unexamined, boolean firewall) {
+            List<ExaminedNode> nodes,
+            Collection<Finding> unexamined,
+            ManagerCauses managers,
+            boolean firewall) {
         var all = new ArrayList<>(unexamined);
         var nodeCauses = new NodeCauses(nodes);
         PathCauses pathCauses = PathCauses.of(nodes);
@@ -38,6 +41,7 @@ public record Diagnosis(List<String> nodes, List<Path> paths, List<Finding> find
             all.addAll(nodeCauses.others(node, blocking.isPresent()));
         }
         all.addAll(pathCauses.findings(blocked));
+        managers.finding(all).ifPresent(all::add);
         return new Diagnosis(
                 nodes.stream().map(ExaminedNode::name).toList(),
                 pathCauses.paths(),

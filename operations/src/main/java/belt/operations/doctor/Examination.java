@@ -83,6 +83,8 @@ public final class Examination {
             String nodes = Words.count(known.size(), "node");
             say("probing the paths between " + nodes);
         }
+        List<Known> managers = known.stream().filter(each -> each.info().manager()).toList();
+        List<Known> leaderless = managers.stream().filter(this::isLeaderless).toList();
         ProbePeers pairs = ProbePeers.of(known.size(), random);
         int mtu = known.stream().mapToInt(each -> each.facts().mtu()).max().orElse(0);
         Map<Integer, PathReport> reports = probe(known, pairs, mtu, unexamined);
@@ -103,7 +105,27 @@ public final class Examination {
             }
         }
         boolean firewall = clusterContext.provider().can(Capability.FIREWALL);
-        return Diagnosis.of(nodes, unexamined, firewall);
+        var managerCauses =
+                new ManagerCauses(
+                        // asked again: an election takes less time than the probes
+                        leaderless.stream()
+                                .filter(this::isLeaderless)
+                                .map(each -> each.machine().name())
+                                .toList(),
+                        managers.size(),
+                        managers.stream()
+                                .mapToInt(each -> each.info().managers().size())
+                                .max()
+                                .orElse(0));
+        return Diagnosis.of(nodes, unexamined, managerCauses, firewall);
+    }
+
+    private boolean isLeaderless(Known manager) {
+        try {
+            return apis.of(manager.machine()).ping().leaderless();
+        } catch (BeltException _) {
+            return false; // the probe reports its silence
+        }
     }
 
     /// As {@link #run}, after other examinations: open dashboards make them too, for some seconds at a time.

@@ -20,6 +20,9 @@ record NodeCauses(List<ExaminedNode> nodes) {
     /// The kernel refuses new connections before the last entry is taken.
     private static final double FULL = 0.98;
 
+    /// Less than a manager needs for a segment of its log and a snapshot.
+    private static final long DISK_FLOOR_BYTES = 32L << 20;
+
     /// Why no container's packet can leave or reach a node; the first reason only.
     Optional<Finding> blocking(ExaminedNode node) {
         return Stream.of(
@@ -150,6 +153,18 @@ record NodeCauses(List<ExaminedNode> nodes) {
                                             overlap.route())));
         }
         clock(node).ifPresent(all::add);
+        node.facts().disks().stream()
+                .filter(disk -> disk.freeBytes() < DISK_FLOOR_BYTES)
+                .map(disk ->
+                        Finding.of(
+                                Cause.DISK_FULL,
+                                List.of(node.name()),
+                                "%s has %d MiB free for %s"
+                                        .formatted(
+                                                node.name(),
+                                                disk.freeBytes() >> 20,
+                                                disk.folder())))
+                .forEach(all::add);
         return all;
     }
 

@@ -268,7 +268,8 @@ record PacketWay(
                                                 && each.to().name().equals(from))
                         .allMatch(each ->
                                 each.state() == Path.State.OPEN
-                                        && (each.encrypted() || !encrypted));
+                                        || each.state() == Path.State.UNENCRYPTED_ONLY
+                                                && !encrypted);
         return open
                 ? Optional.empty()
                 : diagnosis.findings().stream()

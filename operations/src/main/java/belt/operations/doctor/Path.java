@@ -24,11 +24,16 @@ public record Path(
         OPEN,
         /// Only small ones.
         SMALL_ONLY,
+        /// Not those of encrypted networks.
+        UNENCRYPTED_ONLY,
         CLOSED
     }
 
     public State state() {
-        return frame == 0 ? State.CLOSED : frame < wanted ? State.SMALL_ONLY : State.OPEN;
+        if (frame < wanted || frame == 0) {
+            return frame == 0 ? State.CLOSED : State.SMALL_ONLY;
+        }
+        return encrypted ? State.OPEN : State.UNENCRYPTED_ONLY;
     }
 
     boolean arrives() {

@@ -30,6 +30,7 @@ final class Answers {
         String error = "";
         boolean hearsDatagrams = true;
         boolean reachesManager = true;
+        long freeBytes = 1L << 30;
         Usage connections = new Usage(100, 262_144, 0);
         Usage neighbours = new Usage(10, 1024, 0);
         Duration ahead = Duration.ofMillis(20);
@@ -57,7 +58,8 @@ final class Answers {
                             neighbours,
                             addresses,
                             overlaps,
-                            differences);
+                            differences,
+                            List.of(new NetworkFacts.Disk("/var/lib/belt", freeBytes)));
             var managers = List.of(new Manager("id1", "10.77.1.1:2377", reachesManager));
             var report = new PathReport(tunnel, error, hearsDatagrams, heard, managers);
             return new ExaminedNode(number, "node" + number, facts, ahead, report);
@@ -70,6 +72,7 @@ final class Answers {
     private record Way(int from, int to) {}
 
     private int withoutWireGuard;
+    ManagerCauses managers = new ManagerCauses(List.of(), 1, 1);
 
     private final List<Of> nodes;
     private final Set<Way> noDatagrams = new HashSet<>();
@@ -142,7 +145,7 @@ final class Answers {
                                                 .map(each -> heard(each, node.number))
                                                 .toList()))
                         .toList();
-        return Diagnosis.of(examined, List.of(), true);
+        return Diagnosis.of(examined, List.of(), managers, true);
     }
 
     private boolean passes(int from, int to) {

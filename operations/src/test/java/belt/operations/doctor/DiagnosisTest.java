@@ -68,6 +68,31 @@ class DiagnosisTest {
                             "node3 ↔ node1, node2, node4: WireGuard on 51820/udp has no answer",
                             answers -> answers.noWireGuardOf(3)),
                     new Case(
+                            "a full disk",
+                            Cause.DISK_FULL,
+                            "node3 has 1 MiB free for /var/lib/belt",
+                            answers -> answers.node(3).freeBytes = 1 << 20),
+                    new Case(
+                            "2378/tcp is closed",
+                            Cause.RAFT_PORT_CLOSED,
+                            "no leader is known to node3, but to other managers",
+                            answers ->
+                                    answers.managers = new ManagerCauses(List.of("node3"), 3, 3)),
+                    new Case(
+                            "the other managers are gone",
+                            Cause.NO_QUORUM,
+                            "no leader is known to node3; 2 of the 3 managers",
+                            answers ->
+                                    answers.managers = new ManagerCauses(List.of("node3"), 1, 3)),
+                    new Case(
+                            "a full disk stops a manager's log",
+                            Cause.DISK_FULL,
+                            "node3 has 0 MiB free",
+                            answers -> {
+                                answers.node(3).freeBytes = 0;
+                                answers.managers = new ManagerCauses(List.of("node3"), 3, 3);
+                            }),
+                    new Case(
                             "a network card fills in wrong checksums",
                             Cause.CHECKSUMS_WRONG,
                             "node3 → node1, node2, node4: pings arrive through the tunnel",
@@ -286,5 +311,16 @@ class DiagnosisTest {
                 .extracting(Finding::cause)
                 .containsExactly(Cause.DATA_PORT_CLOSED, Cause.CLOCK_OFF);
         assertThat(findings.getFirst().nodes()).containsExactlyInAnyOrder("node2", "node4");
+    }
+
+    @Test
+    void aPathWithoutWireGuardIsNotShownAsOpen() {
+        assertThat(new Answers(3).noWireGuardOf(3).diagnosis().paths())
+                .allSatisfy(path ->
+                        assertThat(path.state())
+                                .isEqualTo(
+                                        path.from().number() == 3 || path.to().number() == 3
+                                                ? Path.State.UNENCRYPTED_ONLY
+                                                : Path.State.OPEN));
     }
 }

@@ -331,7 +331,11 @@ record Frame(
         if (diagnosis.healthy()) {
             lines.add(line().add("✓ every node reaches every other", Tint.GOOD).toString());
         } else {
-            lines.add(line().add(". all packets  ! small ones only  X none", Tint.DIM).toString());
+            lines.add(
+                    line().add(
+                                    ". all packets  ! small ones only  e not encrypted ones  X none",
+                                    Tint.DIM)
+                            .toString());
         }
         diagnosis
                 .findings()

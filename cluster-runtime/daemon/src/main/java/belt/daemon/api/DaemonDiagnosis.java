@@ -14,11 +14,14 @@ import belt.overlay.diagnosis.ProbeOrder;
 import belt.overlay.diagnosis.ProbeReport;
 import belt.overlay.kernel.ServiceForwarding;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// A node's part of `belt doctor` in the API's form.
 ///
@@ -26,12 +29,16 @@ import java.util.function.Supplier;
 /// @param dataPath the address to which other nodes send the networks' packets
 /// @param clock the node's
 /// @param networks the cluster's networks on this node
+/// @param stateDir beltd's own folder
 record DaemonDiagnosis(
         Supplier<LocalNode.Facts> membership,
         Supplier<String> dataPath,
         InstantSource clock,
-        NodeDiagnosis networks)
+        NodeDiagnosis networks,
+        Path stateDir)
         implements Diagnosis {
+    private static final Path ENGINE_DIR = Path.of("/var/lib/docker");
+
     @Override
     public Consumer<JsonWriter> facts() throws InterruptedException {
         HostFacts facts = networks.facts();
@@ -49,7 +56,18 @@ record DaemonDiagnosis(
                     o.array("Addresses", facts.addresses(), DaemonDiagnosis::address);
                     o.array("Overlaps", facts.overlaps(), DaemonDiagnosis::overlap);
                     o.array("Differences", facts.differences(), ForwardingJson::difference);
+                    o.array(
+                            "Disks",
+                            Stream.of(stateDir, ENGINE_DIR).filter(Files::isDirectory).toList(),
+                            DaemonDiagnosis::disk);
                 });
+    }
+
+    private static void disk(JsonWriter json, Path folder) {
+        json.object(o -> {
+            o.text("Folder", folder.toString());
+            o.number("FreeBytes", folder.toFile().getFreeSpace());
+        });
     }
 
     private static void usage(JsonWriter json, Usage usage) {

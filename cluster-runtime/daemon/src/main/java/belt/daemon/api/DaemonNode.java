@@ -19,6 +19,7 @@ import belt.pki.CertificateRole;
 import belt.pki.NodeIdentity;
 import belt.raft.RaftStatus;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -34,6 +35,7 @@ public final class DaemonNode implements LocalNode {
     private final InstantSource clock;
     private final @Nullable NodeDiagnosis networks;
     private final DaemonMetrics metrics;
+    private final Path stateDir;
 
     /// @param networks null on a node that takes no part in the cluster's networks
     public DaemonNode(
@@ -41,7 +43,9 @@ public final class DaemonNode implements LocalNode {
             ClusterNode node,
             InstantSource clock,
             @Nullable NodeDiagnosis networks,
-            DaemonMetrics metrics) {
+            DaemonMetrics metrics,
+            Path stateDir) {
+        this.stateDir = stateDir;
         this.addresses = addresses;
         this.node = node;
         this.clock = clock;
@@ -58,7 +62,7 @@ public final class DaemonNode implements LocalNode {
     public Diagnosis diagnosis() {
         return networks == null
                 ? Diagnosis.NONE
-                : new DaemonDiagnosis(this::facts, addresses::dataPath, clock, networks);
+                : new DaemonDiagnosis(this::facts, addresses::dataPath, clock, networks, stateDir);
     }
 
     @Override
