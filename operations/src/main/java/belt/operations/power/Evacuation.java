@@ -125,8 +125,10 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
             clusterContext.invocation().interrupts().check();
             try {
                 ClusterClient client = apis.manager().client();
+                // in this order: a task that is being stopped still counts for its service
+                boolean ending = anyEnds(client, ids);
                 missing = missing(client, before, stalls);
-                if (missing.isEmpty() && !anyEnds(client, ids)) {
+                if (missing.isEmpty() && !ending) {
                     return;
                 }
             } catch (BeltException.Unreachable e) { // a new leader is being elected
