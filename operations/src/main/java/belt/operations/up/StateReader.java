@@ -55,7 +55,7 @@ public final class StateReader {
                 names,
                 outdated(answering),
                 withoutHello(file, hello, answering),
-                manager.map(StateReader::nodes).orElse(Map.of()),
+                manager.map(client -> nodes(client, answering)).orElse(Map.of()),
                 manager.map(StateReader::services).orElse(Map.of()));
     }
 
@@ -121,7 +121,9 @@ public final class StateReader {
                         .toList();
     }
 
-    private static Map<String, CurrentState.PresentNode> nodes(ClusterClient manager) {
+    /// The record of a machine that has left does not count: the machine has to join again.
+    private static Map<String, CurrentState.PresentNode> nodes(
+            ClusterClient manager, List<Apis.Reached> answering) {
         var nodes = new LinkedHashMap<String, CurrentState.PresentNode>();
         for (NodeSummary node : manager.nodes()) {
             // a recreated machine leaves its former node behind, which is down
@@ -137,6 +139,9 @@ public final class StateReader {
                                 node.spec().textMap("Labels")));
             }
         }
+        answering.stream()
+                .filter(each -> each.membership().equals("inactive"))
+                .forEach(each -> nodes.remove(each.machine().name()));
         return nodes;
     }
 
