@@ -85,9 +85,11 @@ final class Operator {
     /// Waits until the condition holds; the deadline is far above the usual time.
     static void eventually(String what, BooleanSupplier condition) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
-        while (!condition.getAsBoolean()) {
+        for (long asked = System.nanoTime(); !condition.getAsBoolean(); asked = System.nanoTime()) {
             assertThat(System.nanoTime()).as("waiting until %s", what).isLessThan(end);
-            TimeUnit.MILLISECONDS.sleep(300);
+            // a look that starts a JVM must leave the processors to what is waited for
+            long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - asked);
+            TimeUnit.MILLISECONDS.sleep(Math.clamp(tookMillis * 2, 300, 2_000));
         }
     }
 
