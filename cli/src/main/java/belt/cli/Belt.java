@@ -198,11 +198,16 @@ public final class Belt {
             loggers.echoTo(io.err());
         }
         sayUseless(call);
-        int exit =
-                call.find(Globals.WATCH).isPresent() && spec.options().contains(Globals.WATCH)
-                        ? new Watching(command, call).run()
-                        : command.run(call);
-        boolean pending = call.planning() && call.out().endPlan();
+        int exit;
+        try {
+            exit =
+                    call.find(Globals.WATCH).isPresent() && spec.options().contains(Globals.WATCH)
+                            ? new Watching(command, call).run()
+                            : command.run(call);
+        } finally {
+            call.out().endResults();
+        }
+        boolean pending = call.out().endPlan() && call.planning();
         if (interrupts.exitCode() != 0) {
             return interrupted();
         }

@@ -3,48 +3,35 @@ package belt.cli;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.cli.CommandLines.Kind;
+import belt.cli.CommandLines.Row;
 import belt.core.json.Json;
 import belt.core.json.JsonReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What `-o json` prints has a published form, which programs rely on.
+/// What `-o json` prints has a published form, which programs rely on, and the other formats follow from it.
 class OutputSchemaTest {
     private static final Path PAGE = Path.of("../docs/reference/output.schema.json");
 
-    private static final List<String> COMMANDS =
-            """
-            account ls
-            bench compare bench.json bench.json
-            cert status
-            cluster ls
-            expand node[1:3]
-            history
-            ls
-            net explain web
-            node ls
-            node ps node1
-            op ls
-            operator ls
-            provider ls
-            service ls
-            service ps web
-            stack ls
-            status
-            version
-            why web
-            """
-                    .lines()
-                    .toList();
+    /// They print text that another program defines or reads, or one object after another.
+    private static final Pattern TEXT =
+            Pattern.compile("machine .*|completion|manual|help|logs|service logs|events");
+
+    /// They print documents whose form Docker or Ansible defines.
+    private static final Set<String> FOREIGN =
+            Set.of("node inspect", "service inspect", "stack config", "inventory");
 
     /// Documents of the Docker API.
     private static final Set<String> SPECS = Set.of("before", "after");
@@ -53,14 +40,27 @@ class OutputSchemaTest {
     @Test
     void theFileSaysWhatTheCommandsPrint(@TempDir Path folder)
             throws IOException, GeneralSecurityException {
-        Map<String, Object> schemas = new LinkedHashMap<>();
+        Map<String, Object> schemas = new TreeMap<>();
         try (PlanWorld world = PlanWorld.in(Files.createDirectory(folder.resolve("world")))) {
-            for (String command : COMMANDS) {
-                world.run().run((command + " -o json").split(" "));
-                String name = command.replaceAll(" ?[\\w.]*[\\[.\\d].*| web$| node1$", "");
-                schemas.put(
-                        "belt " + name,
-                        schema("", requireNonNull(JsonReader.parse(world.run().out))));
+            for (Row row : rows(Kind.READS, Kind.PLANS)) {
+                Object printed = json(world, row.acting("-o", "json"));
+                if (row.command().equals("dashboard") && printed instanceof Map<?, ?> board) {
+                    printed = withoutLateParts(board);
+                }
+                if (!FOREIGN.contains(row.command())) {
+                    merge(schemas, Map.of("belt " + row.command(), schema("", printed)));
+                }
+                if (row.kind() == Kind.PLANS) {
+                    world.restore();
+                }
+            }
+            for (Row row : rows(Kind.PLANS, Kind.PLANS_FOR_MACHINES)) {
+                Object plan = json(world, row.words("--plan", "-o", "json"));
+                merge(
+                        schemas,
+                        Map.of(
+                                "belt " + (isPlan(plan) ? "COMMAND" : row.command()) + " --plan",
+                                schema("", plan)));
             }
         }
         Map<String, Object> file = new LinkedHashMap<>();
@@ -73,6 +73,70 @@ class OutputSchemaTest {
         assertThat(Files.readString(PAGE))
                 .as("docs/reference/output.schema.json is stale: run this with -Dgolden.update")
                 .isEqualTo(text);
+    }
+
+    @Test
+    void whatReadsPrintsEveryFormat(@TempDir Path folder)
+            throws IOException, GeneralSecurityException {
+        try (PlanWorld world = PlanWorld.in(Files.createDirectory(folder.resolve("world")))) {
+            BeltRun run = world.run();
+            for (Row row : rows(Kind.READS)) {
+                Object data = json(world, row.words("-o", "json"));
+                if (data.equals(List.of()) || FOREIGN.contains(row.command())) {
+                    continue;
+                }
+                Object first = data instanceof List<?> list ? list.getFirst() : data;
+                String kind = String.valueOf(((Map<?, ?>) first).get("kind"));
+                run.run(row.words("-o", "yaml"));
+                assertThat(run.out).as(row.line()).contains("kind: " + kind + "\n");
+                run.run(row.words("-o", "template={{kind}}"));
+                assertThat(run.out).as(row.line()).startsWith(kind + "\n");
+                run.run(
+                        row.words(
+                                "-o", "jsonpath=" + (data instanceof List ? "[0]" : "") + ".kind"));
+                assertThat(run.out).as(row.line()).isEqualTo(kind + "\n");
+                run.run(row.words("-o", "csv"));
+                assertThat(run.out).as(row.line()).matches("(?s)[\\w .#,/-]+\n.+\n");
+                run.run(row.words("-o", "name"));
+                assertThat(run.out).as(row.line()).isNotBlank();
+            }
+        }
+    }
+
+    private static List<Row> rows(Kind... kinds) {
+        return CommandLines.ROWS.stream()
+                .filter(row ->
+                        List.of(kinds).contains(row.kind())
+                                && !TEXT.matcher(row.command()).matches())
+                .sorted(Comparator.comparing(Row::kind))
+                .toList();
+    }
+
+    private static Object json(PlanWorld world, String[] words) {
+        BeltRun run = world.run();
+        run.belt(0, words);
+        try {
+            return requireNonNull(JsonReader.parse(run.out));
+        } catch (RuntimeException e) {
+            throw new AssertionError(List.of(words) + " prints no JSON:\n" + run.out, e);
+        }
+    }
+
+    /// Events and probes are there only if they arrive before the dashboard prints.
+    private static Map<Object, Object> withoutLateParts(Map<?, ?> board) {
+        var early = new LinkedHashMap<Object, Object>(board);
+        early.remove("paths");
+        early.put("events", List.of());
+        early.put(
+                "problems", List.of(Map.of("severe", true, "what", "", "why", "", "command", "")));
+        return early;
+    }
+
+    private static boolean isPlan(Object printed) {
+        return printed instanceof List<?> list
+                && list.stream()
+                        .allMatch(each ->
+                                each instanceof Map<?, ?> map && "change".equals(map.get("kind")));
     }
 
     private static Map<String, Object> schema(String name, Object value) {

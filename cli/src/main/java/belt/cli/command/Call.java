@@ -132,6 +132,7 @@ public record Call(Spec spec, Values values, Io io, Tree tree, Out out, Interrup
     /// The session for operations of this call.
     public Invocation invocation() {
         var command = new ArrayList<>(List.of(spec.name().split(" ")));
+        spec.options().forEach(option -> command.addAll(values.words(option)));
         command.addAll(arguments());
         return new Invocation(
                 io.environment(),

@@ -1,5 +1,6 @@
 package belt.cli.command;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,5 +34,19 @@ public record Values(
     /// Whether the option stands on the command line itself.
     public boolean given(Opt<?> option) {
         return options.containsKey(option);
+    }
+
+    /// An option as it was given, with its long name; empty if it was not given.
+    List<String> words(Opt<?> option) {
+        var words = new ArrayList<String>();
+        String name = option.longName();
+        for (String value : options.getOrDefault(option, List.of())) {
+            if (option.takesNextWord()) {
+                words.addAll(List.of(name, value));
+            } else {
+                words.add(value.isEmpty() || value.equals("true") ? name : name + "=" + value);
+            }
+        }
+        return words;
     }
 }

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// A command's output: results to stdout in the requested format, messages to stderr.
 public final class Out implements Reporter {
@@ -23,6 +25,8 @@ public final class Out implements Reporter {
     private final Style style;
     private final List<PlanLine> plan = new ArrayList<>();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
+    private final List<Result> results = new ArrayList<>();
+    private boolean listsResults;
     private boolean planned;
     private boolean pending;
 
@@ -52,6 +56,87 @@ public final class Out implements Reporter {
         io.out().println(text);
     }
 
+    /// Prints one of the command's results as a line. In a format for programs the results are one list, which
+    /// {@link #endResults} prints. Any thread may call it.
+    public void result(Result result, String text) {
+        if (structured()) {
+            result(result);
+        } else {
+            line(text);
+        }
+    }
+
+    /// Adds a result that only programs get: people have seen its progress.
+    public synchronized void result(Result result) {
+        listsResults = true;
+        results.add(result);
+    }
+
+    /// Announces results, so that programs get an empty list if there is none.
+    public synchronized void expectResults() {
+        listsResults = true;
+    }
+
+    /// Prints that nothing had to be changed; programs get an empty list.
+    public void nothingToDo() {
+        if (structured()) {
+            expectResults();
+            say("nothing to do");
+        } else {
+            line("nothing to do");
+        }
+    }
+
+    /// Prints what {@link #result} has kept. A command that fails has results too: those before the failure.
+    public synchronized void endResults() {
+        if (listsResults && !planned && structured()) {
+            list(results.isEmpty() ? Result.of("", "").view() : results.getFirst().view(), results);
+        }
+        listsResults = false;
+        results.clear();
+    }
+
+    /// Prints the only result of a command at once: as lines, or as one object.
+    public void answer(Result result, String... lines) {
+        if (structured()) {
+            one(result.view(), result);
+        } else {
+            List.of(lines).forEach(this::line);
+        }
+    }
+
+    /// Prints a document whose form others have defined, so without `kind` and `apiVersion`.
+    ///
+    /// @param usual its format unless another one is asked for: `json` or `yaml`
+    public void document(Map<String, Object> data, String usual) {
+        switch (structured() ? style.format() : usual) {
+            case "json" -> line(Json.pretty(data));
+            case "yaml" -> io.out().print(Yaml.text(data));
+            case "csv" -> Csv.lines(List.of(data)).forEach(this::line);
+            case "name" -> data.keySet().forEach(this::line);
+            default -> byExpression(data);
+        }
+    }
+
+    /// A printer for things that arrive one by one, in a format for programs: a line of JSON, a YAML document or a row
+    /// for each.
+    ///
+    /// @param document the data of one
+    public <T> Consumer<T> stream(View<T> view, Function<T, Map<String, Object>> document) {
+        if (style.format().equals("csv")) {
+            line(Csv.header(view.columns(true)));
+        }
+        return item -> {
+            switch (style.format()) {
+                case "json" -> line(Json.compact(document.apply(item)));
+                case "yaml" -> io.out().print("---\n" + Yaml.text(document.apply(item)));
+                case "csv" -> line(Csv.row(view.columns(true), item));
+                case "name" -> line(view.name(item));
+                default -> byExpression(document.apply(item));
+            }
+        };
+    }
+
     /// Prints a line of a plan: a change, `+ machine web1  fake 1gb`, below it what exactly differs, or a remark on all
     /// of it. In a format for programs the changes are one list, which {@link #endPlan} prints, and all else is a
     /// message.
@@ -75,6 +160,15 @@ public final class Out implements Reporter {
     /// Records for `--exit-code` whether there is something to do, where a plan is shown by {@link #list}.
     public void pending(boolean any) {
         pending |= any;
+    }
+
+    /// Prints a line of a plan that is being carried out. Programs get the changes as they get a plan's.
+    public void applied(String text) {
+        if (structured()) {
+            plan(text);
+        } else {
+            say(text);
+        }
     }
 
     /// Prints what {@link #plan} has kept.
@@ -139,7 +233,7 @@ public final class Out implements Reporter {
             case "wide" -> table(view, items, true);
             case "json" -> line(Json.pretty(items.stream().map(view::data).toList()));
             case "yaml" -> io.out().print(Yaml.text(items.stream().map(view::data).toList()));
-            case "csv" -> Csv.lines(view.columns(true), items).forEach(this::line);
+            case "csv" -> Csv.lines(view, items).forEach(this::line);
             case "name" -> items.forEach(item -> line(view.name(item)));
             default -> eachByExpression(items.stream().map(view::data).toList());
         }

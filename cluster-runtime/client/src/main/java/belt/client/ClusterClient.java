@@ -526,8 +526,9 @@ public final class ClusterClient implements AutoCloseable {
     /// The cluster's events from now on.
     ///
     /// @param filters as in the API: `type`, `event`, …
-    public EventStream events(Map<String, List<String>> filters) {
-        return new EventStream(wire.stream("/events" + filters(filters)), place());
+    public EventStream events(Map<String, List<String>> filters, EventStream.Span span) {
+        String query = (filters(filters) + span.query()).replaceFirst("^&", "?");
+        return new EventStream(wire.stream("/events" + query), place());
     }
 
     /// The latest changes that somebody asked for, the oldest first.

@@ -8,8 +8,10 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The cluster's events as they happen. Close it to stop.
 public final class EventStream implements AutoCloseable {
@@ -32,6 +34,26 @@ public final class EventStream implements AutoCloseable {
 
         public String name() {
             return attributes.getOrDefault("name", id);
+        }
+    }
+
+    /// Which events are asked for.
+    ///
+    /// @param since the time of the first past one; null for none
+    /// @param until when the stream ends; null for never
+    public record Span(@Nullable Instant since, @Nullable Instant until) {
+        public static final Span FROM_NOW = new Span(null, null);
+
+        /// As parts of a query, each with `&` in front.
+        String query() {
+            return part("since", since) + part("until", until);
+        }
+
+        private static String part(String name, @Nullable Instant at) {
+            return at == null
+                    ? ""
+                    : String.format(
+                            Locale.ROOT, "&%s=%d.%09d", name, at.getEpochSecond(), at.getNano());
         }
     }
 

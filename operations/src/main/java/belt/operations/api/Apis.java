@@ -11,6 +11,7 @@ import belt.operations.cluster.ClusterKeys;
 import belt.operations.cluster.Nodes;
 import belt.operations.invocation.Invocation;
 import belt.operations.state.ClusterState;
+import belt.operations.state.SecretWords;
 import belt.provider.Machine;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -112,7 +113,9 @@ public final class Apis implements AutoCloseable {
                                 port(invocation),
                                 TIMEOUT,
                                 answer,
-                                "belt " + String.join(" ", invocation.command())));
+                                "belt "
+                                        + String.join(
+                                                " ", SecretWords.forOthers(invocation.command()))));
     }
 
     /// What may be changed over an API that {@link #of} or {@link #manager} gave.

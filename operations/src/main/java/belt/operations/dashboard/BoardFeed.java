@@ -1,6 +1,7 @@
 package belt.operations.dashboard;
 
 import belt.client.ClusterOverview;
+import belt.client.EventStream;
 import belt.client.EventStream.Event;
 import belt.core.BeltException;
 import belt.core.Deadline;
@@ -170,9 +171,11 @@ public final class BoardFeed implements AutoCloseable {
 
     /// An interrupt closes the socket from which a virtual thread reads.
     private void followEvents() throws InterruptedException {
+        var span = new EventStream.Span(clock.instant().minus(Duration.ofHours(1)), null);
         do {
             try {
-                new EventFeed(apis).follow(FILTERS, this::add);
+                new EventFeed(apis).follow(FILTERS, span, this::add);
+                span = EventStream.Span.FROM_NOW;
             } catch (BeltException _) {
                 // another manager is asked next; the overview tells if none answers
             }

@@ -33,8 +33,9 @@ public final class EventFeed {
     /// Passes events on until the manager ends them.
     ///
     /// @return false if the manager was lost instead
-    public boolean follow(Map<String, List<String>> filters, Consumer<Event> each) {
-        try (EventStream stream = manager.client().events(filters)) {
+    public boolean follow(
+            Map<String, List<String>> filters, EventStream.Span span, Consumer<Event> each) {
+        try (EventStream stream = manager.client().events(filters, span)) {
             Thread watchdog = Thread.ofVirtual().name("events watchdog").start(() -> watch(stream));
             try {
                 for (var event = stream.next(); event.isPresent(); event = stream.next()) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 /// @param limits how much is done at once, and for how long
 /// @param selection what to work on
 /// @param strictHostKeys whether the operator has to confirm unknown host keys
-/// @param command the words that run it, for messages that recommend to run it in another way
+/// @param command the words that run it, with the command's own options, for messages and the cluster's history
 public record Invocation(
         Environment environment,
         Reporter out,

@@ -7,6 +7,7 @@ import belt.operations.cluster.OperateProblem;
 import belt.operations.invocation.Invocation;
 import belt.operations.invocation.Prompt;
 import belt.operations.node.HelloSource;
+import belt.operations.state.SecretWords;
 import belt.provider.Missing;
 import belt.provider.ProviderType;
 import java.nio.file.Path;
@@ -113,7 +114,7 @@ public record HostRequirements(
     public static String sudo(Invocation invocation) {
         Path launcher = invocation.environment().home().resolve("belt");
         var words = new ArrayList<String>(List.of("sudo", launcher.toString()));
-        words.addAll(invocation.command());
+        words.addAll(SecretWords.redacted(invocation.command()));
         return ShellWords.join(words);
     }
 }

@@ -28,6 +28,8 @@ public final class SecretWords {
     /// Where a secret is, as `belt account add` takes it: no secret itself.
     private static final List<String> PLACES = List.of("env:", "file:", "command:", "keyring:");
 
+    private static final Set<String> VARIABLES = Set.of("--env", "--env-add", "--extra-vars");
+
     private SecretWords() {}
 
     /// Whether what this option, variable or key holds is a secret.
@@ -44,6 +46,17 @@ public final class SecretWords {
         for (String word : words) {
             kept.add(secretNext ? HIDDEN : redacted(word));
             secretNext = word.startsWith("--") && !word.contains("=") && isSecret(word);
+        }
+        return kept;
+    }
+
+    /// The words as other operators may see them. Variables lose their values too, whatever their names.
+    public static List<String> forOthers(List<String> words) {
+        var kept = new ArrayList<>(redacted(words));
+        for (int i = 1; i < kept.size(); i++) {
+            if (VARIABLES.contains(kept.get(i - 1))) {
+                kept.set(i, kept.get(i).replaceFirst("(?s)([={]).*", "$1…"));
+            }
         }
         return kept;
     }

@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.operations.cluster.Providers;
@@ -76,6 +77,7 @@ final class AccountAdd implements Command {
                                     + (known.id().isEmpty() ? "" : " as " + known.id()));
         }
         AccountFile.of(call.io().environment()).add(account);
+        call.out().result(Result.of("account", account.name(), "created"));
         call.out().next("belt cluster update account=" + account.name());
         return Exit.DONE;
     }

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.operations.credential.AccountFile;
 
 /// `belt account rm`.
@@ -24,7 +25,7 @@ final class AccountRm implements Command {
                 call.out().plan("- account " + name);
             } else {
                 file.remove(name);
-                call.out().line(name);
+                call.out().result(Result.of("account", name, "removed"), name);
             }
         }
         return Exit.DONE;

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.certificate.CertificateInspector;
@@ -48,7 +49,7 @@ final class CertRenew implements Command {
             return Exit.DONE;
         }
         if (!client && due.isEmpty()) {
-            call.out().line("nothing to do");
+            call.out().nothingToDo();
             return Exit.DONE;
         }
         if (!due.isEmpty()) {
@@ -74,6 +75,10 @@ final class CertRenew implements Command {
                             .provision(due),
                     "got no new certificate");
         }
+        if (client) {
+            call.out().result(Result.of("certificate", "operator", "renewed"));
+        }
+        due.forEach(node -> call.out().result(Result.of("certificate", node.name(), "renewed")));
         call.out().next("belt cert verify");
         return Exit.DONE;
     }

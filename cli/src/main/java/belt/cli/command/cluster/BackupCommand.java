@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.core.Words;
 import belt.operations.backup.BackupFile;
 import belt.operations.backup.ClusterBackup;
@@ -38,7 +39,10 @@ final class BackupCommand implements Command {
         }
         BackupFile.Summary summary = backup.save(file);
         call.out()
-                .line(
+                .answer(
+                        Result.of("backup", file.toString())
+                                .with("nodes", summary.nodes())
+                                .with("services", summary.services()),
                         file
                                 + ": "
                                 + Words.count(summary.nodes(), "node")

@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.operations.cluster.Providers;
 import belt.operations.state.Workspace;
 import belt.provider.ProviderType;
@@ -48,6 +49,7 @@ final class ClusterNew implements Command {
         }
         boolean first = call.workspace().active().isEmpty();
         call.workspace().create(name, provider, options);
+        call.out().result(Result.of("cluster", name, "created").with("provider", provider));
         if (first) {
             call.out().next("belt use " + name);
         }

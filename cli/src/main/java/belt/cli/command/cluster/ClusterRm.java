@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.core.BeltException;
 import belt.core.Words;
 import belt.operations.Progress;
@@ -56,7 +57,8 @@ final class ClusterRm implements Command {
         call.prompt().confirm("Remove " + names + " with the keys and certificates?");
         for (ClusterContext clusterContext : contexts) {
             remove(call, clusterContext);
-            call.out().line(clusterContext.cluster().name());
+            String name = clusterContext.cluster().name();
+            call.out().result(Result.of("cluster", name, "removed"), name);
         }
         call.workspace().removeIfEmpty();
         return Exit.DONE;

@@ -44,7 +44,8 @@ final class ClusterUpdate implements Command {
         words.addAll(call.get(define));
         ClusterConfig changed = old.with(provider, Defines.checked(type, words));
         List<String> diff = diff(old, changed);
-        diff.forEach(call.planning() ? call.out()::plan : call.out()::line);
+        diff.forEach(call.out()::plan);
+        call.out().expectResults();
         if (diff.isEmpty()) {
             call.out().say("nothing to do");
         } else if (!call.planning()) {

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.core.Words;
 import belt.operations.api.NodeSelection;
 import belt.operations.backup.BackupFile;
@@ -54,7 +55,10 @@ final class RestoreCommand implements Command {
         String id = backups.restore(backup, machine);
         context.cluster().activate(machine.name());
         call.out().say(machine.name() + " is the active node now");
-        call.out().line(machine.name() + " (" + id + ") continues " + what + ".");
+        call.out()
+                .result(
+                        Result.of("node", machine.name(), "restored").with("id", id),
+                        machine.name() + " (" + id + ") continues " + what + ".");
         call.out().next("belt join " + context.cluster().inventory().allBut(machine));
         return Exit.DONE;
     }

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 
 /// `belt use`.
 final class Use implements Command {
@@ -22,14 +23,15 @@ final class Use implements Command {
     @Override
     public int run(Call call) {
         if (call.arguments().isEmpty()) {
-            call.out().line(call.cluster().name());
+            String name = call.cluster().name();
+            call.out().answer(Result.of("cluster", name), name);
         } else if (call.planning()) {
             String name = call.workspace().require(call.argument(0)).name();
             String before = call.workspace().active().orElse("none");
             call.out().plan("~ cluster in use  " + before + " → " + name);
         } else {
             call.workspace().use(call.argument(0));
-            call.out().line(call.argument(0));
+            call.out().answer(Result.of("cluster", call.argument(0)), call.argument(0));
         }
         return Exit.DONE;
     }

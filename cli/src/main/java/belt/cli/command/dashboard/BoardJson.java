@@ -48,7 +48,7 @@ final class BoardJson {
                 "command", problem.command());
     }
 
-    private static Map<String, Object> node(Node node) {
+    static Map<String, Object> node(Node node) {
         return Map.of(
                 "id", node.id(),
                 "name", node.name(),

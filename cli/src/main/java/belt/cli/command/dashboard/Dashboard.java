@@ -3,10 +3,13 @@ package belt.cli.command.dashboard;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
+import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.cli.output.View;
 import belt.cli.term.FullScreen;
+import belt.client.ClusterOverview.Node;
 import belt.operations.dashboard.Board;
 import belt.operations.dashboard.BoardFeed;
 import java.time.Instant;
@@ -43,7 +46,7 @@ final class Dashboard implements Command {
             int port = WebDashboard.port(call.find(web).get());
             try (BoardFeed feed = BoardFeed.start(call.invocation());
                     WebDashboard server = WebDashboard.start(feed::newerThan, port)) {
-                call.out().line(server.address());
+                call.out().answer(Result.of("endpoint", server.address()), server.address());
                 call.out().say("Ctrl-C ends it");
                 call.io().out().flush();
                 server.await();
@@ -66,6 +69,13 @@ final class Dashboard implements Command {
 
     /// Once, for a pipe or a program.
     private static void print(Call call, Board board) {
+        if (call.get(Globals.OUTPUT).equals("csv")) {
+            call.out()
+                    .list(
+                            View.of("node", Node::name).data(BoardJson::node),
+                            board.overview().nodes());
+            return;
+        }
         if (call.out().structured()) {
             call.out().one(View.<Board>of("dashboard", Board::cluster).data(BoardJson::of), board);
             return;

@@ -6,16 +6,23 @@ import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.CellText;
+import belt.cli.output.View;
+import belt.client.EventStream;
 import belt.client.EventStream.Event;
-import belt.core.json.Json;
+import belt.core.BeltException;
+import belt.core.Durations;
 import belt.operations.api.Apis;
 import belt.operations.dashboard.EventFeed;
 import belt.operations.dashboard.EventText;
+import belt.operations.invocation.RequestProblem;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// `belt events`.
 final class Events implements Command {
@@ -28,29 +35,32 @@ final class Events implements Command {
             Opt.list("--filter", "KEY=VALUE", Events::pair)
                     .help("docker's: type=node, event=remove, service=web");
 
+    private final Opt<String> since =
+            Opt.text("--since", "TIME").help("begin with past events: 10m, or a time stamp");
+    private final Opt<String> until = Opt.text("--until", "TIME").help("end then; 0s is now");
+
     @Override
     public Spec spec() {
         return Spec.of(
                         Spec.Group.OBSERVE,
                         "events",
                         "Show what happens in the cluster, as it happens")
-                .options(follow, filter)
+                .options(follow, filter, since, until)
                 .example("belt events", "until Ctrl-C")
                 .example("belt events --filter type=task -o json", "a line of JSON for each event")
+                .example("belt events --since 1h --until 0s", "the last hour")
                 .unrecorded();
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
-        boolean json = call.out().structured();
-        Consumer<Event> print =
-                event -> {
-                    call.out().line(json ? data(event) : text(event));
-                    call.io().out().flush();
-                };
+        Instant now = call.io().clock().instant();
+        var span = new EventStream.Span(time(call, since, now), time(call, until, now));
         try (Apis apis = Apis.watching(call.invocation(), call.cluster())) {
             var feed = new EventFeed(apis);
-            while (!feed.follow(filters(call.get(filter)), print)) {
+            Consumer<Event> print = printer(call).andThen(_ -> call.io().out().flush());
+            while (!feed.follow(filters(call.get(filter)), span, print)) {
+                span = new EventStream.Span(null, span.until());
                 if (Thread.interrupted()) {
                     throw new InterruptedException();
                 }
@@ -86,7 +96,38 @@ final class Events implements Command {
         return event.at() + "  " + CellText.plain(EventText.of(event));
     }
 
-    private static String data(Event event) {
-        return Json.compact(event.document().members());
+    private static Consumer<Event> printer(Call call) {
+        if (!call.out().structured()) {
+            return event -> call.out().line(text(event));
+        }
+        View<Event> view =
+                View.of("event", Event::name)
+                        .column("TIME", event -> event.at().toString())
+                        .column("TYPE", Event::type)
+                        .column("ACTION", Event::action)
+                        .column("NAME", Event::name)
+                        .column("WHAT", EventText::of);
+        return call.out().stream(view, event -> event.document().members());
+    }
+
+    private static @Nullable Instant time(Call call, Opt<String> option, Instant now) {
+        String text = call.find(option).orElse(null);
+        if (text == null) {
+            return null;
+        }
+        try {
+            if (text.matches("[1-9]\\d{0,11}")) {
+                return Instant.ofEpochSecond(Long.parseLong(text));
+            }
+            return text.contains("T") ? Instant.parse(text) : now.minus(Durations.parse(text));
+        } catch (DateTimeException | BeltException.InvalidInput e) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE,
+                    option.longName()
+                            + ": '"
+                            + text
+                            + "' is no time such as 10m, 2026-05-04T10:00:00Z or 1777888800",
+                    e);
+        }
     }
 }

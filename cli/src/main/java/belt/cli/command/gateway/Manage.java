@@ -6,6 +6,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.core.BeltException;
 import belt.gateway.Entrance;
 import belt.gateway.Gateway;
@@ -118,7 +119,8 @@ final class Manage implements Command {
                         call.io().clock(),
                         RandomGenerator.getDefault());
         try (Gateway gateway = Gateway.start(entrance, engines, settings)) {
-            call.out().line(address.url(gateway.address()));
+            String url = address.url(gateway.address());
+            call.out().answer(Result.of("endpoint", url), url);
             call.out().say("docker -H with this address shows all nodes as one; Ctrl-C ends it");
             call.io().out().flush();
             gateway.await();

@@ -35,7 +35,7 @@ final class UndoCommand implements Command {
                 plan.forEach(call.out()::plan);
                 return Exit.DONE;
             }
-            plan.forEach(call.out()::say);
+            plan.forEach(call.out()::applied);
             call.prompt()
                     .confirm(
                             "Undo change %d, '%s' by %s?"

@@ -5,7 +5,6 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.core.json.Json;
 import belt.playbooks.Inventory;
 import belt.provider.Machine;
 import java.util.ArrayList;
@@ -41,9 +40,9 @@ final class InventoryCommand implements Command {
         if (one.isPresent()) {
             Machine machine = call.cluster().inventory().require(one.get());
             Inventory inventory = MachineInventory.of(call, List.of(machine), false);
-            call.out().line(Json.pretty(inventory.hosts().get(machine.name())));
+            call.out().document(inventory.hosts().getOrDefault(machine.name(), Map.of()), "json");
         } else {
-            call.out().line(Json.pretty(data(MachineInventory.of(call, machines, true))));
+            call.out().document(data(MachineInventory.of(call, machines, true)), "json");
         }
         return Exit.DONE;
     }

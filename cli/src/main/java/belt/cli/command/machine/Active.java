@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.operations.state.ClusterState;
 
 /// `belt active`.
@@ -38,7 +39,11 @@ final class Active implements Command {
             }
             cluster.activate(call.argument(0));
         }
-        call.out().line(cluster.name() + "/" + cluster.requireActiveHost());
+        String host = cluster.requireActiveHost();
+        call.out()
+                .answer(
+                        Result.of("machine", host).with("cluster", cluster.name()),
+                        cluster.name() + "/" + host);
         return Exit.DONE;
     }
 }

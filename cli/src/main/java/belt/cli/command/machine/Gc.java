@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.Progress;
@@ -198,7 +199,12 @@ final class Gc implements Command {
             OutcomeSummary.values(outcomes)
                     .forEach(machine -> progress.done(machine.name(), "removed"));
         }
-        OutcomeSummary.values(outcomes).forEach(machine -> call.out().line(machine.name()));
+        OutcomeSummary.values(outcomes)
+                .forEach(machine ->
+                        call.out()
+                                .result(
+                                        Result.of("machine", machine.name(), "removed"),
+                                        machine.name()));
         OutcomeSummary.require(outcomes, "were not removed");
     }
 }

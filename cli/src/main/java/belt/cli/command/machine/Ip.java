@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.operations.api.NodeSelection;
 import belt.operations.ssh.ClusterSsh;
 import belt.provider.Machine;
@@ -22,7 +23,9 @@ final class Ip implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         for (Machine machine : NodeSelection.of(call.invocation(), call.arguments())) {
-            call.out().line(ClusterSsh.target(machine).host());
+            String address = ClusterSsh.target(machine).host();
+            call.out()
+                    .result(Result.of("machine", machine.name()).with("address", address), address);
         }
         return Exit.DONE;
     }

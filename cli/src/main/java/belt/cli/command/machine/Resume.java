@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.creation.Creation;
@@ -79,11 +80,15 @@ final class Resume implements Command {
             if (chosen.isEmpty()) {
                 List<String> halfway = undo ? List.of() : halfUpgraded(call);
                 if (halfway.isEmpty()) {
-                    call.out().line("nothing to do");
+                    call.out().nothingToDo();
                 } else {
                     String names = String.join(" ", halfway);
                     call.out()
-                            .line("no create was cut short, but the upgrade of " + names + " was");
+                            .result(
+                                    Result.of("upgrade", names, "interrupted"),
+                                    "no create was cut short, but the upgrade of "
+                                            + names
+                                            + " was");
                     call.out().next("belt manager upgrade " + names);
                 }
                 return Exit.DONE;
@@ -138,12 +143,17 @@ final class Resume implements Command {
                                 + " with everything on them?",
                         Risk.DATA_LOSS);
         try (Progress progress = call.progress("rollback")) {
+            call.out().expectResults();
             Collection<Machine> gone =
                     new CreationOperations(clusterContext, progress).rollback(creation);
             JoinFinish.of(creation.beginning(), clusterContext, progress)
                     .ifPresent(join -> join.revoke(creation.tokens()));
             new MachineOperations(clusterContext, progress).forgetIfEmpty();
-            gone.forEach(machine -> call.out().line(machine.name()));
+            gone.forEach(machine ->
+                    call.out()
+                            .result(
+                                    Result.of("machine", machine.name(), "removed"),
+                                    machine.name()));
         }
     }
 }

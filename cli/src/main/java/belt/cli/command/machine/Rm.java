@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.client.NodeSummary;
 import belt.core.Outcome;
 import belt.core.Words;
@@ -96,9 +97,8 @@ final class Rm implements Command {
                 new MachineOperations(clusterContext, progress).forgetCluster();
             }
         }
-        if (!call.out().structured()) {
-            chosen.forEach(machine -> call.out().line(machine.name()));
-        }
+        chosen.forEach(machine ->
+                call.out().result(Result.of("machine", machine.name(), "removed"), machine.name()));
         return Exit.DONE;
     }
 

@@ -68,9 +68,9 @@ final class ManagerUpgradeCommand implements Command {
             return Exit.DONE;
         }
         plan.requireQuorum();
-        plan.lines().forEach(call.out()::say);
+        plan.lines().forEach(call.out()::applied);
         if (plan.steps().isEmpty()) {
-            call.out().line("nothing to do");
+            call.out().nothingToDo();
             return Exit.DONE;
         }
         HostRequirements.of(clusterContext.provider())

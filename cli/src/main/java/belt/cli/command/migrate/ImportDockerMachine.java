@@ -57,7 +57,7 @@ final class ImportDockerMachine implements Command {
             try {
                 MachineConfig config = MachineConfig.read(folder);
                 call.out()
-                        .line(
+                        .plan(
                                 "+ machine "
                                         + config.name()
                                         + "  "
@@ -65,7 +65,7 @@ final class ImportDockerMachine implements Command {
                                         + " "
                                         + config.driverText("IPAddress"));
             } catch (MachineConfig.Unusable e) {
-                call.out().line("  machine " + name + "  left out: " + e.getMessage());
+                call.out().plan("  machine " + name + "  left out: " + e.getMessage());
             }
         }
         return Exit.DONE;

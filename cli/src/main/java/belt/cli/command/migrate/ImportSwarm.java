@@ -44,7 +44,7 @@ final class ImportSwarm implements Command {
                         .take(engines, call.get(user));
                 return ImportTable.print(call, planned);
             }
-            engines.forEach(each -> call.out().line("+ machine  generic " + each.host()));
+            engines.forEach(each -> call.out().plan("+ machine  generic " + each.host()));
             return Exit.DONE;
         }
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), ImportTarget.of(call));

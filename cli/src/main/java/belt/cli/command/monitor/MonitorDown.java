@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.monitor.MonitorStack;
@@ -22,6 +23,7 @@ final class MonitorDown implements Command {
         try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
             var monitor = new MonitorStack(clusterContext, apis.manager().client());
             new MonitorChange(monitor.removal(), monitor.pushWithout()).run(call, apis);
+            call.out().result(Result.of("monitor", call.cluster().name(), "removed"));
             return Exit.DONE;
         }
     }

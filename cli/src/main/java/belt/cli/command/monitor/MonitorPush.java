@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
@@ -40,18 +41,21 @@ final class MonitorPush implements Command {
             ClusterClient client = apis.manager().client();
             String now = client.cluster().text("Spec", "Labels", MonitorStack.PUSH_LABEL);
             if (call.arguments().isEmpty()) {
-                call.out().line(now.isEmpty() ? OFF : SecretWords.redacted(now));
+                call.out().answer(result(call, now), shown(now));
                 return Exit.DONE;
             }
             String word = call.argument(0);
             String url = word.equals(OFF) ? "" : checked(word);
             if (call.planning()) {
                 call.out().plan((url.equals(now) ? "= " : "~ ") + line(call, url));
-            } else if (url.equals(now)) {
+                return Exit.DONE;
+            }
+            if (url.equals(now)) {
                 call.out().say("nothing to do");
             } else {
                 apis.changes(client).setClusterLabel(MonitorStack.PUSH_LABEL, url);
             }
+            call.out().answer(result(call, url));
             return Exit.DONE;
         }
     }
@@ -70,5 +74,13 @@ final class MonitorPush implements Command {
                     "'" + url + "' is no address like http://10.77.1.9:8086/write?db=telegraf");
         }
         return url;
+    }
+
+    private static String shown(String url) {
+        return url.isEmpty() ? OFF : SecretWords.redacted(url);
+    }
+
+    private static Result result(Call call, String url) {
+        return Result.of("push", call.cluster().name()).with("url", shown(url));
     }
 }

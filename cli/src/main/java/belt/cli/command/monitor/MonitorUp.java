@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.service.ConvergenceDisplay;
+import belt.cli.output.Result;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
@@ -62,16 +63,16 @@ final class MonitorUp implements Command {
                 new ConvergenceDisplay(call, apis)
                         .await(List.copyOf(wanted.services().keySet()), !plan.changes());
             }
+            String url = "http://" + Apis.address(node) + ":" + call.get(port);
+            String password =
+                    clusterContext.cluster().folder().resolve(MonitorStack.PASSWORD).toString();
             call.out()
-                    .line(
-                            "http://%s:%d  user admin, password in %s"
-                                    .formatted(
-                                            Apis.address(node),
-                                            call.get(port),
-                                            clusterContext
-                                                    .cluster()
-                                                    .folder()
-                                                    .resolve(MonitorStack.PASSWORD)));
+                    .answer(
+                            Result.of("monitor", node.name())
+                                    .with("url", url)
+                                    .with("user", "admin")
+                                    .with("passwordFile", password),
+                            url + "  user admin, password in " + password);
             return Exit.DONE;
         }
     }

@@ -66,6 +66,7 @@ final class NodeAccept implements Command {
             ClusterClient client = apis.manager().client();
             List<Candidate> candidates = candidates(call, client);
             if (candidates.isEmpty()) {
+                call.out().expectResults();
                 return Exit.DONE;
             }
             if (!call.planning() || !call.out().structured()) {
@@ -114,7 +115,12 @@ final class NodeAccept implements Command {
                             .findFirst();
             if (who.isEmpty()) {
                 NodeSummary node = NodeNames.require(client, name);
-                call.out().line("Node " + node.hostname() + " is a member already.");
+                String member = "Node " + node.hostname() + " is a member already.";
+                if (call.out().structured()) {
+                    call.out().say(member);
+                } else {
+                    call.out().line(member);
+                }
                 continue;
             }
             found.add(

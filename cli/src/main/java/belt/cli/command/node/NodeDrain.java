@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.NameRanges;
@@ -47,7 +48,7 @@ final class NodeDrain implements Command {
                                 + " belt node update --availability drain "
                                 + String.join(" ", names));
             }
-            names.forEach(call.out()::line);
+            names.forEach(name -> call.out().result(Result.of("node", name, "drained"), name));
             return Exit.DONE;
         }
     }

@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.command.op.LongChange;
+import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
@@ -106,6 +107,7 @@ final class NodeReplace implements Command {
                                     + old
                                     + " a node again");
         }
+        call.out().result(Result.of("node", old, "replaced"));
         call.out().next("belt rm " + old);
     }
 

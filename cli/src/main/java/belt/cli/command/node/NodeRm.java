@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.operations.api.ApiChanges;
@@ -36,7 +37,7 @@ final class NodeRm implements Command {
                     continue;
                 }
                 remove(call, apis.changes(manager.client()), node);
-                call.out().line(node.hostname());
+                call.out().result(Result.of("node", node.hostname(), "removed"), node.hostname());
             }
             return Exit.DONE;
         }

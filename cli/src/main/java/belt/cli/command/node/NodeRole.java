@@ -4,12 +4,15 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
+import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.join.JoinProblem;
 import belt.operations.machine.ManagerRules;
+import java.util.List;
 
 /// `belt node promote` and `belt node demote`.
 final class NodeRole implements Command {
@@ -37,55 +40,64 @@ final class NodeRole implements Command {
     public int run(Call call) throws InterruptedException {
         try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
             Apis.Reached manager = apis.manager();
-            String role = up ? "manager" : "worker";
-            for (NodeSummary node : NodeNames.require(call, manager, call.arguments())) {
-                if (node.role().equals(role)) {
-                    if (call.planning()) {
-                        call.out().plan("= node " + node.hostname() + "  is a " + role);
-                    } else {
-                        call.out().line("Node " + node.hostname() + " is already a " + role + ".");
-                    }
-                    continue;
-                }
-                if (node.waits()) {
+            List<NodeSummary> nodes = NodeNames.require(call, manager, call.arguments());
+            for (NodeSummary node : nodes) {
+                if (node.waits() && !node.role().equals(role())) {
                     throw new BeltException.Conflict(
                                     JoinProblem.WAITS, node.hostname() + " waits for approval")
                             .withRemedy("belt node accept " + node.hostname());
                 }
-                if (!up) {
-                    Quorum.check(call, manager.client(), node);
-                }
+            }
+            if (!up) {
+                Quorum.check(call, manager.client(), nodes);
+            }
+            for (NodeSummary node : nodes) {
                 if (call.planning()) {
-                    call.out()
-                            .plan(
-                                    "~ node "
-                                            + node.hostname()
-                                            + "  role "
-                                            + node.role()
-                                            + " → "
-                                            + role);
-                    continue;
+                    call.out().plan(planLine(node));
+                } else {
+                    change(call, apis, manager.client(), node);
                 }
-                var rules = new ManagerRules(ClusterContext.of(call.invocation(), call.cluster()));
-                if (up) {
-                    rules.add(node.hostname());
-                }
-                apis.changes(manager.client())
-                        .changeNode(node.id(), spec -> spec.put(role, "Role"));
-                if (!up) {
-                    rules.remove(
-                            node.hostname(),
-                            () -> !manager.client().requireNode(node.id()).manager());
-                }
-                call.out()
-                        .line(
-                                up
-                                        ? "Node "
-                                                + node.hostname()
-                                                + " promoted to a manager in the swarm."
-                                        : "Manager " + node.hostname() + " demoted in the swarm.");
             }
             return Exit.DONE;
+        }
+    }
+
+    private String role() {
+        return up ? "manager" : "worker";
+    }
+
+    private String planLine(NodeSummary node) {
+        return node.role().equals(role())
+                ? "= node " + node.hostname() + "  is a " + role()
+                : "~ node " + node.hostname() + "  role " + node.role() + " → " + role();
+    }
+
+    private void change(Call call, Apis apis, ClusterClient client, NodeSummary node)
+            throws InterruptedException {
+        String name = node.hostname();
+        if (node.role().equals(role())) {
+            call.out()
+                    .result(
+                            Result.of("node", name, "unchanged"),
+                            "Node " + name + " is already a " + role() + ".");
+            return;
+        }
+        var rules = new ManagerRules(ClusterContext.of(call.invocation(), call.cluster()));
+        if (up) {
+            rules.add(name);
+        }
+        apis.changes(client).changeNode(node.id(), spec -> spec.put(role(), "Role"));
+        if (up) {
+            call.out()
+                    .result(
+                            Result.of("node", name, "promoted"),
+                            "Node " + name + " promoted to a manager in the swarm.");
+        } else {
+            rules.remove(name, () -> !client.requireNode(node.id()).manager());
+            call.out()
+                    .result(
+                            Result.of("node", name, "demoted"),
+                            "Manager " + name + " demoted in the swarm.");
         }
     }
 }

@@ -7,6 +7,7 @@ import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.service.KeyValues;
+import belt.cli.output.Result;
 import belt.cli.problem.CliProblem;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
@@ -65,10 +66,11 @@ final class NodeUpdate implements Command {
         }
         try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
             Apis.Reached manager = apis.manager();
-            for (NodeSummary node : NodeNames.require(call, manager, call.arguments())) {
-                if (call.find(role).filter(wanted -> wanted == Role.WORKER).isPresent()) {
-                    Quorum.check(call, manager.client(), node);
-                }
+            List<NodeSummary> nodes = NodeNames.require(call, manager, call.arguments());
+            if (call.find(role).filter(wanted -> wanted == Role.WORKER).isPresent()) {
+                Quorum.check(call, manager.client(), nodes);
+            }
+            for (NodeSummary node : nodes) {
                 JsonObject spec = changed(call, node.spec());
                 if (call.planning()) {
                     List<String> lines = SpecDiff.lines(node.spec(), spec);
@@ -86,7 +88,7 @@ final class NodeUpdate implements Command {
                             node.hostname(),
                             () -> !manager.client().requireNode(node.id()).manager());
                 }
-                call.out().line(node.hostname());
+                call.out().result(Result.of("node", node.hostname(), "updated"), node.hostname());
             }
             return Exit.DONE;
         }

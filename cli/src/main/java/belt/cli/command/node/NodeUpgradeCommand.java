@@ -90,9 +90,9 @@ final class NodeUpgradeCommand implements Command {
             plan.lines().forEach(call.out()::plan);
             return Exit.DONE;
         }
-        plan.lines().forEach(call.out()::say);
+        plan.lines().forEach(call.out()::applied);
         if (plan.steps().isEmpty()) {
-            call.out().line("nothing to do");
+            call.out().nothingToDo();
             return Exit.DONE;
         }
         HostRequirements.of(clusterContext.provider())

@@ -6,29 +6,33 @@ import belt.client.NodeSummary;
 import belt.operations.invocation.Risk;
 import belt.operations.invocation.Risks;
 import belt.operations.power.Managers;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The effect of removing a manager: more than half of the remaining ones must answer, or the cluster has no quorum.
+/// The effect of removing managers: more than half of the remaining ones must answer, or the cluster has no quorum.
 final class Quorum {
     private Quorum() {}
 
     /// Asks to accept the risk if the quorum would be lost; a plan only names it.
-    static void check(Call call, ClusterClient client, NodeSummary leaving) {
-        if (!leaving.manager()) {
+    static void check(Call call, ClusterClient client, List<NodeSummary> nodes) {
+        List<String> leaving =
+                nodes.stream().filter(NodeSummary::manager).map(NodeSummary::hostname).toList();
+        if (leaving.isEmpty()) {
             return;
         }
+        String names = String.join(", ", leaving);
         var managers = new Managers(Optional.of(client.nodes()));
-        if (managers.count() > 1) { // the cluster itself refuses to lose its last manager
-            managers.toleranceAfter(Set.of(leaving.hostname())).ifPresent(call.out()::say);
+        if (managers.count() > leaving.size()) { // the cluster refuses to lose its last manager
+            managers.toleranceAfter(Set.copyOf(leaving)).ifPresent(call.out()::say);
             Optional<String> loss =
-                    managers.lossAfter(Set.of(leaving.hostname()))
-                            .map(what -> "without " + leaving.hostname() + " " + what);
+                    managers.lossAfter(Set.copyOf(leaving))
+                            .map(what -> "without " + names + " " + what);
             loss.ifPresent(what -> Risks.accept(call.invocation(), what, Risk.LOSE_QUORUM));
         } else {
             Risks.refused(
                     call.invocation(),
-                    leaving.hostname()
+                    leaving.getLast()
                             + " is the last manager: belt node promote NODE makes another one first");
         }
     }

@@ -44,10 +44,10 @@ final class Put implements Command {
                 return Exit.DONE;
             }
             if (!plan.changes()) {
-                call.out().line("nothing to do");
+                call.out().nothingToDo();
                 return Exit.DONE;
             }
-            plan.lines().forEach(call.out()::line);
+            plan.lines().forEach(call.out()::plan);
             plan.run(call.invocation(), apis);
             if (!call.has(detach) && !objects.services().isEmpty()) {
                 try (Progress progress = call.progress("put");

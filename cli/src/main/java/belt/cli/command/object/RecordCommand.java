@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
@@ -64,6 +65,7 @@ final class RecordCommand implements Command {
             throw new BeltException.InvalidInput(
                     ObjectProblem.UNREADABLE, "cannot write " + file + ": " + e.getMessage(), e);
         }
+        call.out().answer(Result.of("file", file));
         call.out().next("belt play " + file);
         return Exit.DONE;
     }

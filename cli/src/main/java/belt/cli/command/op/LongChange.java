@@ -22,11 +22,22 @@ public final class LongChange {
             String name,
             OperationRecorder.Work work)
             throws InterruptedException {
+        var recorder = new OperationRecorder(clusterContext, again, call.interrupts()::cancelled);
+        runUnrecorded(call, clusterContext, again, name, progress -> recorder.run(progress, work));
+    }
+
+    /// Runs a change after which the cluster has no quorum: it could record the beginning, but not the end.
+    public static void runUnrecorded(
+            Call call,
+            ClusterContext clusterContext,
+            String again,
+            String name,
+            OperationRecorder.Work work)
+            throws InterruptedException {
         try (var _ = call.interrupts().during(again);
                 var _ = MachineOperations.lock(clusterContext, name);
                 Progress progress = call.progress(name)) {
-            new OperationRecorder(clusterContext, again, call.interrupts()::cancelled)
-                    .run(progress, work);
+            work.run(progress);
         }
     }
 }

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
@@ -51,6 +52,7 @@ final class OpCancel implements Command {
                 return Exit.DONE;
             }
             cancel(call, apis, records, operation);
+            call.out().result(Result.of("operation", operation.id(), "cancelled"));
             return Exit.DONE;
         }
     }

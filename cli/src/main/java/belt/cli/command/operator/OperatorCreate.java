@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.core.BeltException;
 import belt.core.Words;
 import belt.operations.api.Apis;
@@ -67,7 +68,9 @@ final class OperatorCreate implements Command {
                     new Operators(call.cluster(), apis, apis.manager().client(), call.io().clock());
             Operators.Made made =
                     operators.create(new Operator(name, given), Duration.ofDays(valid));
-            call.out().line(made.folder().toString());
+            String folder = made.folder().toString();
+            call.out()
+                    .result(Result.of("operator", name, "created").with("folder", folder), folder);
         }
         call.out().next("belt operator ls");
         return Exit.DONE;

@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.client.OperatorSummary;
 import belt.core.BeltException;
 import belt.core.Words;
@@ -57,7 +58,7 @@ final class OperatorRevoke implements Command {
     private static int revoke(Call call, Operators operators, String name) {
         List<OperatorSummary> valid = operators.valid(name);
         if (valid.isEmpty()) {
-            call.out().line("nothing to do");
+            call.out().nothingToDo();
         } else if (call.planning()) {
             call.out()
                     .plan(
@@ -67,7 +68,7 @@ final class OperatorRevoke implements Command {
                                     + Words.count(valid.size(), "certificate"));
         } else {
             operators.revoke(valid);
-            call.out().line(name);
+            call.out().result(Result.of("operator", name, "revoked"), name);
         }
         return Exit.DONE;
     }
@@ -78,7 +79,7 @@ final class OperatorRevoke implements Command {
             call.out().plan("- certificate " + file + "  revoke");
         } else {
             operators.revoke(found, System.getProperty("user.name", "operator"));
-            call.out().line(file);
+            call.out().result(Result.of("certificate", file, "revoked"), file);
         }
         return Exit.DONE;
     }

@@ -45,6 +45,7 @@ final class Apply implements Command {
         }
         if (now.exit() == Exit.DONE) {
             call.out().say("nothing to do");
+            call.out().expectResults();
             return Exit.DONE;
         }
         requireSame(plan, now.lines(), call.argument(0));
@@ -54,6 +55,7 @@ final class Apply implements Command {
         }
         Map<String, String> env = Planner.environment(call.io(), plan.cluster());
         env.put(Globals.YES.variable(), "true");
+        env.put(Globals.OUTPUT.variable(), call.get(Globals.OUTPUT));
         if (call.given(Globals.QUIET)) {
             env.put(Globals.QUIET.variable(), "true");
         }

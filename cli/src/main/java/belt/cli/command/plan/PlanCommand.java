@@ -53,7 +53,7 @@ final class PlanCommand implements Command {
         }
         String cluster = call.find(Globals.CONTEXT).or(() -> call.workspace().active()).orElse("");
         Planner.Result result = planner.plan(command, call.io(), cluster);
-        result.lines().forEach(call.out()::line);
+        result.lines().forEach(call.out()::plan);
         if (!result.made()) {
             return result.exit();
         }

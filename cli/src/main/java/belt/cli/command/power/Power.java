@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Spec;
 import belt.cli.command.op.LongChange;
+import belt.cli.output.Result;
 import belt.core.Outcome;
 import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
@@ -14,6 +15,7 @@ import belt.operations.invocation.Risks;
 import belt.operations.machine.HostRequirements;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.operation.OperationRecorder;
 import belt.operations.power.Managers;
 import belt.operations.power.PowerChange;
 import belt.operations.power.PowerRun;
@@ -82,18 +84,27 @@ final class Power implements Command {
         confirm(call, clusterContext, machines);
         Managers managers = managers(call, clusterContext);
         confirm(call, machines, managers, machines.size() == all.size());
-        LongChange.run(
-                call,
-                clusterContext,
-                call.again(),
-                change.word(),
+        OperationRecorder.Work work =
                 progress -> {
                     progress.expect(machines.size());
                     List<Outcome<Machine>> outcomes =
                             new PowerRun(clusterContext, progress).run(change, machines, managers);
                     OutcomeSummary.remember(clusterContext.cluster(), outcomes);
+                    OutcomeSummary.values(outcomes)
+                            .forEach(machine ->
+                                    call.out()
+                                            .result(
+                                                    Result.of(
+                                                            "machine",
+                                                            machine.name(),
+                                                            change.done())));
                     OutcomeSummary.require(outcomes, "were not " + change.done());
-                });
+                };
+        if (change == PowerChange.STOP && managers.lossWithout(names(machines)).isPresent()) {
+            LongChange.runUnrecorded(call, clusterContext, call.again(), change.word(), work);
+        } else {
+            LongChange.run(call, clusterContext, call.again(), change.word(), work);
+        }
         return Exit.DONE;
     }
 
@@ -125,7 +136,7 @@ final class Power implements Command {
 
     /// @param whole whether no machine of the cluster is left running: then the outage is intended
     private void confirm(Call call, List<Machine> machines, Managers managers, boolean whole) {
-        Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
+        Set<String> names = names(machines);
         if (change == PowerChange.STOP && !whole) {
             managers.toleranceWithout(names).ifPresent(call.out()::say);
             managers.lossWithout(names)
@@ -140,5 +151,9 @@ final class Power implements Command {
                 call.out().say(ONE_BY_ONE);
             }
         }
+    }
+
+    private static Set<String> names(List<Machine> machines) {
+        return machines.stream().map(Machine::name).collect(Collectors.toSet());
     }
 }

@@ -51,9 +51,9 @@ final class Resize implements Command {
             call.out().plan(plan.cost());
             return Exit.DONE;
         }
-        plan.lines().forEach(call.out()::say);
+        plan.lines().forEach(call.out()::applied);
         if (plan.changes().isEmpty()) {
-            call.out().line("nothing to do");
+            call.out().nothingToDo();
             return Exit.DONE;
         }
         HostRequirements.of(clusterContext.provider())

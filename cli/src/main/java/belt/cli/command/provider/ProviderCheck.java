@@ -7,6 +7,7 @@ import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.cluster.Defines;
+import belt.cli.output.Result;
 import belt.operations.cluster.Providers;
 import belt.provider.Account;
 import belt.provider.Capability;
@@ -82,6 +83,22 @@ final class ProviderCheck implements Command {
     private static void describe(Call call, ProviderType type, Account account) {
         var words = new ArrayList<String>();
         type.capabilities().stream().sorted().map(Capability::word).forEach(words::add);
+        if (call.out().structured()) {
+            call.out()
+                    .answer(
+                            Result.of("provider", type.name())
+                                    .with("capabilities", words)
+                                    .with(
+                                            "options",
+                                            type.options().stream()
+                                                    .map(ProviderOption::key)
+                                                    .toList())
+                                    .with("account", account.id())
+                                    .with("machineLimit", account.machineLimit())
+                                    .with("machines", account.machines())
+                                    .with("facts", account.facts()));
+            return;
+        }
         call.out().line("provider      " + type.name());
         call.out().line("capabilities  " + String.join(" ", words));
         for (ProviderOption option : type.options()) {

@@ -1,7 +1,6 @@
 package belt.cli.command.service;
 
 import belt.cli.command.Call;
-import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.View;
@@ -37,7 +36,7 @@ public final class Inspection {
             for (JsonObject document : documents) {
                 call.out().docker(view(kind, document), List.of(document), call.find(format).get());
             }
-        } else if (call.get(Globals.OUTPUT).equals("table")) {
+        } else if (!call.out().structured()) {
             call.out().line(indentedByFour(documents));
         } else {
             call.out().list(view(kind, JsonObject.empty()), documents);
@@ -48,7 +47,6 @@ public final class Inspection {
         View<JsonObject> view =
                 View.<JsonObject>of(kind, document -> document.text("ID"))
                         .unsorted()
-                        .column("ID", document -> document.text("ID"))
                         .data(Inspection::data);
         example.members()
                 .keySet()

@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.client.JsonObject;
 import belt.client.PlacementConstraint;
 import belt.client.ServiceDraft;
@@ -91,7 +92,9 @@ final class ServiceCreate implements Command {
         try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
             Apis.Reached manager = apis.manager();
             String id = apis.changes(manager.client()).createService(wanted);
-            call.out().line(id);
+            // without --name the cluster chooses one
+            String made = wanted.text("Name").isEmpty() ? id : wanted.text("Name");
+            call.out().result(Result.of("service", made, "created").with("id", id), id);
             if (!call.has(detach)) {
                 new ConvergenceDisplay(call, apis).await(List.of(id));
             }

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.operations.api.Apis;
@@ -33,7 +34,11 @@ final class ServiceRm implements Command {
             }
             for (int i = 0; i < services.size(); i++) {
                 apis.changes(client).removeService(services.get(i).id());
-                call.out().line(call.argument(i));
+                call.out()
+                        .result(
+                                Result.of("service", services.get(i).name(), "removed")
+                                        .with("id", services.get(i).id()),
+                                call.argument(i));
             }
             return Exit.DONE;
         }

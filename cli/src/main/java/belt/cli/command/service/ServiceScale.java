@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
@@ -57,7 +58,12 @@ final class ServiceScale implements Command {
                         .changeService(
                                 service.id(),
                                 spec -> spec.put(replicas, "Mode", "Replicated", "Replicas"));
-                call.out().line(name + " scaled to " + replicas);
+                call.out()
+                        .result(
+                                Result.of("service", service.name(), "scaled")
+                                        .with("id", service.id())
+                                        .with("replicas", replicas),
+                                name + " scaled to " + replicas);
             }
             if (call.planning()) {
                 return Exit.DONE;

@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.PlacementConstraint;
@@ -95,7 +96,10 @@ final class ServiceUpdate implements Command {
             } else {
                 apis.changes(client).changeService(seen.id(), live -> changed(call, seen, live));
             }
-            call.out().line(name);
+            call.out()
+                    .result(
+                            Result.of("service", seen.name(), "updated").with("id", seen.id()),
+                            name);
             call.io().out().flush();
             if (!call.has(detach)) {
                 new ConvergenceDisplay(call, apis).await(List.of(seen.id()));

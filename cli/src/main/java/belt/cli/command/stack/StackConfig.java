@@ -4,8 +4,6 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
-import belt.cli.output.Yaml;
-import belt.core.json.Json;
 
 /// `belt stack config`.
 final class StackConfig implements Command {
@@ -27,11 +25,7 @@ final class StackConfig implements Command {
     @Override
     public int run(Call call) {
         var content = compose.read(call).content().members();
-        if (call.get(belt.cli.command.Globals.OUTPUT).equals("json")) {
-            call.out().line(Json.pretty(content));
-        } else {
-            call.io().out().print(Yaml.text(content));
-        }
+        call.out().document(content, "yaml");
         return Exit.DONE;
     }
 }

@@ -93,7 +93,7 @@ final class StackDeploy implements Command {
         }
         if (call.out().structured()) {
             plan.lines().forEach(call.out()::plan);
-            call.out().endPlan();
+            call.out().expectResults();
         } else if (!plan.changes()) {
             call.out().line("nothing to do");
         }

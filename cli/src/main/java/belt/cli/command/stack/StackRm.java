@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.operations.api.Apis;
 import belt.operations.stack.LiveStack;
@@ -46,7 +47,7 @@ final class StackRm implements Command {
                 }
                 plan.lines().forEach(call.out()::say);
                 new StackRun(call.invocation(), apis).run(plan);
-                call.out().line(plan.stack());
+                call.out().result(Result.of("stack", plan.stack(), "removed"), plan.stack());
             }
             return Exit.DONE;
         }

@@ -7,6 +7,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Spec;
 import belt.cli.log.LogFile;
+import belt.cli.output.Result;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
@@ -75,7 +76,11 @@ final class SupportBundleCommand implements Command {
             bundle.add("belt.log", log());
             bundle.collect(machines);
             bundle.write(file);
-            call.out().line(file.toString());
+            call.out()
+                    .answer(
+                            Result.of("file", file.toString())
+                                    .with("entries", List.copyOf(bundle.names())),
+                            file.toString());
             call.out()
                     .say(
                             bundle.names().size()

@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.cli.problem.CliProblem;
 import belt.cli.term.Interrupts;
 import belt.client.ClusterClient;
@@ -51,7 +52,7 @@ final class Ca implements Command {
         try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
             ClusterClient manager = apis.manager().client();
             if (!call.has(rotate)) {
-                call.out().line(manager.rootPem().strip());
+                print(call, manager.rootPem());
                 return Exit.DONE;
             }
             if (call.planning()) {
@@ -65,7 +66,9 @@ final class Ca implements Command {
                 return Exit.DONE;
             }
             apis.changes(manager).rotateCa(given);
-            if (!call.has(detach)) {
+            if (call.has(detach)) {
+                call.out().answer(Result.of("ca", call.cluster().name(), "rotating"));
+            } else {
                 await(call, apis);
             }
             return Exit.DONE;
@@ -79,7 +82,14 @@ final class Ca implements Command {
             scope.interruptible(true);
             root = new CaRotation(call.invocation(), apis).await(progress);
         }
-        call.out().line(root.strip());
+        print(call, root);
         call.out().next("belt swarm join-token worker");
+    }
+
+    private static void print(Call call, String root) {
+        call.out()
+                .answer(
+                        Result.of("ca", call.cluster().name()).with("certificate", root.strip()),
+                        root.strip());
     }
 }

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
 import belt.operations.state.ClusterState;
@@ -32,7 +33,17 @@ final class Env implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        shell.print(call, "env", () -> variables(call));
+        if (call.out().structured() && !shell.isOff(call)) {
+            Map<String, String> variables = variables(call);
+            call.out()
+                    .answer(
+                            Result.of(
+                                            "environment",
+                                            variables.getOrDefault("DOCKER_MACHINE_NAME", ""))
+                                    .with("variables", variables));
+        } else {
+            shell.print(call, "env", () -> variables(call));
+        }
         return Exit.DONE;
     }
 

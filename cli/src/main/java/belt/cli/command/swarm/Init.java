@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.client.NodeInfo;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
@@ -49,13 +50,17 @@ final class Init implements Command {
         }
         String id = Joiner.init(clusterContext, machine);
         if (before.manager()) {
+            call.out().result(Result.of("node", machine.name(), "unchanged").with("id", id));
             call.out().say("nothing to do: " + machine.name() + " is a manager already");
             return Exit.DONE;
         }
         if (clusterContext.cluster().activeHost().isEmpty()) {
             clusterContext.cluster().activate(machine.name());
         }
-        call.out().line("Swarm initialized: current node (" + id + ") is now a manager.");
+        call.out()
+                .result(
+                        Result.of("node", machine.name(), "initialized").with("id", id),
+                        "Swarm initialized: current node (" + id + ") is now a manager.");
         call.out().next("belt join " + clusterContext.cluster().inventory().allBut(machine));
         return Exit.DONE;
     }

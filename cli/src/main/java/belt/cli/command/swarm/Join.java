@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.core.Outcome;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
@@ -112,7 +113,10 @@ final class Join implements Command {
     private static void say(Call call, Outcome<String> outcome) {
         if (outcome instanceof Outcome.Done<String>(var node, var said)) {
             synchronized (call.out()) {
-                call.out().line(node + ": " + said);
+                call.out()
+                        .result(
+                                Result.of("node", node, "joined").with("message", said),
+                                node + ": " + said);
                 call.io().out().flush();
             }
         }

@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.SwarmTokens;
 import belt.core.Secret;
@@ -49,12 +50,18 @@ final class JoinToken implements Command {
             }
             String address = manager.node().managers().getFirst();
             call.out()
-                    .line(
+                    .answer(
+                            Result.of("joinToken", Globals.word(role))
+                                    .with("token", token.reveal())
+                                    .with("manager", address),
                             "To add a "
                                     + Globals.word(role)
-                                    + " to this swarm, run the following command:\n");
-            call.out()
-                    .line("    docker swarm join --token " + token.reveal() + " " + address + "\n");
+                                    + " to this swarm, run the following command:\n",
+                            "    docker swarm join --token "
+                                    + token.reveal()
+                                    + " "
+                                    + address
+                                    + "\n");
             return Exit.DONE;
         }
     }

@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.NodeInfo;
 import belt.core.Fanout;
@@ -68,7 +69,10 @@ final class Leave implements Command {
             List<Outcome<String>> outcomes = new Fanout(call.get(Globals.PARALLEL)).run(jobs);
             for (Outcome<String> outcome : outcomes) {
                 if (outcome instanceof Outcome.Done<String>(var node, var said)) {
-                    call.out().line(node + ": " + said);
+                    call.out()
+                            .result(
+                                    Result.of("node", node, "left").with("message", said),
+                                    node + ": " + said);
                 }
             }
             OutcomeSummary.remember(cluster, outcomes);

@@ -43,7 +43,7 @@ final class Down implements Command {
         ClusterFile file = FileArgument.read(call);
         Workspace workspace = call.workspace();
         if (!workspace.clusters().contains(file.name())) {
-            call.out().line("nothing to do");
+            call.out().nothingToDo();
             return Exit.DONE;
         }
         ClusterContext clusterContext =
@@ -67,7 +67,7 @@ final class Down implements Command {
         FileProviders.of(call, file)
                 .forEach(type ->
                         HostRequirements.of(type).requireNoBlocker(call.invocation(), type));
-        steps.forEach(step -> call.out().say(step.line()));
+        steps.forEach(step -> call.out().applied(step.line()));
         call.prompt()
                 .confirm(
                         "Remove the cluster "

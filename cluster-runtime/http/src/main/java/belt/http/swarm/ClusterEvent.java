@@ -5,6 +5,8 @@ import belt.http.dto.Words;
 import belt.model.Network;
 import belt.model.Node;
 import belt.model.NodeId;
+import belt.model.NodeState;
+import belt.model.NodeStatus;
 import belt.model.Service;
 import belt.model.ServiceMode;
 import belt.model.StoredFile;
@@ -13,6 +15,7 @@ import belt.model.TaskState;
 import belt.model.UpdateStatus;
 import belt.store.Change;
 import belt.store.View;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,10 +28,23 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
     /// The type of events about tasks. Docker has none: they are sent only to those who ask for this type.
     static final String TASK = "task";
 
+    /// The kinds of changes that events are made of.
+    static Class<?>[] kinds(boolean withTasks) {
+        Class<?>[] all = {
+            Change.OfNode.class,
+            Change.OfService.class,
+            Change.OfFile.class,
+            Change.OfNetwork.class,
+            Change.OfTask.class
+        };
+        return withTasks ? all : Arrays.copyOf(all, all.length - 1);
+    }
+
     /// @param view for the names of what a task belongs to
-    static Optional<ClusterEvent> of(Change change, View view) {
+    /// @param leading whether this manager is the leader
+    static Optional<ClusterEvent> of(Change change, View view, boolean leading) {
         return switch (change) {
-            case Change.OfNode(var before, var after) -> node(before, after);
+            case Change.OfNode(var before, var after) -> node(before, after, leading);
             case Change.OfService(var before, var after) -> service(before, after);
             case Change.OfFile(var before, var after) -> file(before, after);
             case Change.OfNetwork(var before, var after) -> network(before, after);
@@ -67,7 +83,8 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
         return Optional.of(new ClusterEvent(TASK, action, after.id().value(), attributes));
     }
 
-    private static Optional<ClusterEvent> node(@Nullable Node before, @Nullable Node after) {
+    private static Optional<ClusterEvent> node(
+            @Nullable Node before, @Nullable Node after, boolean leading) {
         Node present = after == null ? before : after;
         if (present == null) {
             return Optional.empty();
@@ -86,11 +103,7 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
                     "role",
                     Words.of(before.spec().role()),
                     Words.of(after.spec().role()));
-            changed(
-                    attributes,
-                    "state",
-                    Words.of(NodeJson.status(before).state()),
-                    Words.of(NodeJson.status(after).state()));
+            changed(attributes, "state", state(before, leading), state(after, leading));
         }
         return Optional.of(
                 new ClusterEvent("node", action(before, after), present.id().value(), attributes));
@@ -165,5 +178,15 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
     private static String state(Service service) {
         UpdateStatus status = service.updateStatus();
         return status == null ? "" : Words.of(status.state());
+    }
+
+    /// Only the leader knows READY. For the others a node is ready unless the log says that it is down.
+    private static String state(Node node, boolean leading) {
+        NodeStatus status = node.status();
+        Node seen =
+                !leading && status.state() == NodeState.UNKNOWN
+                        ? node.withStatus(new NodeStatus(NodeState.READY, "", status.address()))
+                        : node;
+        return Words.of(NodeJson.status(seen).state());
     }
 }

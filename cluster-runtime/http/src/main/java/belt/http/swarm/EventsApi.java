@@ -8,15 +8,18 @@ import belt.http.server.Permission;
 import belt.http.server.Router;
 import belt.store.Change;
 import belt.store.Store;
+import belt.store.View;
 import belt.store.Watch;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /// `GET /events`: the cluster's, on every manager, merged with the engine's.
 final class EventsApi {
@@ -24,9 +27,11 @@ final class EventsApi {
 
     private final LocalNode local;
     private final Engine engine;
+    private final EventLog log;
     private final InstantSource clock;
 
-    EventsApi(LocalNode local, Engine engine, InstantSource clock) {
+    EventsApi(LocalNode local, Engine engine, EventLog log, InstantSource clock) {
+        this.log = log;
         this.local = local;
         this.engine = engine;
         this.clock = clock;
@@ -37,20 +42,18 @@ final class EventsApi {
     }
 
     private void events(Exchange exchange) throws IOException, InterruptedException {
+        Optional<Instant> since = LogTime.parse(exchange.query().text("since"));
         Optional<Instant> until = LogTime.parse(exchange.query().text("until"));
         EventFilter filter = EventFilter.of(exchange);
         Optional<Store> store = InfoApi.store(local.standing());
         Thread writer = Thread.currentThread();
         exchange.whenClientGone(writer::interrupt);
-        OutputStream out = exchange.stream(200, "application/json");
-        ReentrantLock oneAtATime = new ReentrantLock();
+        Engine.Line out = wholeLines(exchange.stream(200, "application/json"));
         Thread fromEngine =
-                Thread.ofVirtual()
-                        .name("engine-events")
-                        .start(() -> copyEngine(exchange, out, oneAtATime));
+                Thread.ofVirtual().name("engine-events").start(() -> copyEngine(exchange, out));
         try {
             if (store.isPresent()) {
-                follow(store.get(), filter, until, out, oneAtATime);
+                follow(store.get(), filter, since, until, out);
             } else {
                 fromEngine.join();
             }
@@ -62,20 +65,24 @@ final class EventsApi {
         }
     }
 
-    /// Sends the same request to the engine; its lines are forwarded whole.
-    private void copyEngine(Exchange exchange, OutputStream out, ReentrantLock oneAtATime) {
+    /// Writes the lines of several threads one after another.
+    private static Engine.Line wholeLines(OutputStream out) {
+        var lock = new ReentrantLock();
+        return line -> {
+            lock.lock();
+            try {
+                out.write(line);
+            } finally {
+                lock.unlock();
+            }
+        };
+    }
+
+    /// Sends the same request to the engine.
+    private void copyEngine(Exchange exchange, Engine.Line out) {
         String query = exchange.rawQuery().isEmpty() ? "" : "?" + exchange.rawQuery();
         try {
-            engine.lines(
-                    "/events" + query,
-                    line -> {
-                        oneAtATime.lock();
-                        try {
-                            out.write(line);
-                        } finally {
-                            oneAtATime.unlock();
-                        }
-                    });
+            engine.lines("/events" + query, out);
         } catch (IOException | ApiError e) {
             // without an engine, or once it stops, only the cluster's events are sent
         }
@@ -84,48 +91,45 @@ final class EventsApi {
     private void follow(
             Store store,
             EventFilter filter,
+            Optional<Instant> since,
             Optional<Instant> until,
-            OutputStream out,
-            ReentrantLock oneAtATime)
+            Engine.Line out)
             throws IOException, InterruptedException {
-        try (Watch watch = store.watch(_ -> {}, kinds(filter))) {
+        var past = new ArrayList<EventLog.Entry>();
+        boolean led = isLeading();
+        Consumer<View> replay = view -> since.ifPresent(_ -> past.addAll(log.upTo(view, led)));
+        try (Watch watch = store.watch(replay, ClusterEvent.kinds(filter.wantsTasks()))) {
+            for (EventLog.Entry each : past) {
+                if (filter.passes(each.event())
+                        && since.filter(each.at()::isBefore).isEmpty()
+                        && until.filter(end -> each.at().isAfter(end.plus(EventLog.PERIOD)))
+                                .isEmpty()) {
+                    out.accept(line(each.event(), each.at()));
+                }
+            }
             while (until.isEmpty() || clock.instant().isBefore(until.get())) {
                 List<Change> changes = watch.next(LOOK_AT_CLOCK);
                 if (changes == null) {
                     return;
                 }
+                boolean leading = isLeading();
                 for (Change change : changes) {
                     Optional<ClusterEvent> event =
-                            store.read(view -> ClusterEvent.of(change, view))
+                            store.read(view -> ClusterEvent.of(change, view, leading))
                                     .filter(filter::passes);
                     if (event.isPresent()) {
-                        byte[] line = line(event.get());
-                        oneAtATime.lock();
-                        try {
-                            out.write(line);
-                        } finally {
-                            oneAtATime.unlock();
-                        }
+                        out.accept(line(event.get(), clock.instant()));
                     }
                 }
             }
         }
     }
 
-    private static Class<?>[] kinds(EventFilter filter) {
-        List<Class<?>> kinds =
-                List.of(
-                        Change.OfNode.class,
-                        Change.OfService.class,
-                        Change.OfFile.class,
-                        Change.OfNetwork.class,
-                        Change.OfTask.class);
-        return kinds.subList(0, filter.wantsTasks() ? kinds.size() : kinds.size() - 1)
-                .toArray(Class<?>[]::new);
+    private boolean isLeading() {
+        return local.standing() instanceof LocalNode.Standing.Leading;
     }
 
-    private byte[] line(ClusterEvent event) {
-        Instant now = clock.instant();
+    private static byte[] line(ClusterEvent event, Instant now) {
         return JsonWriter.bytes(json ->
                 json.object(o -> {
                     o.text("Type", event.type());

@@ -27,6 +27,7 @@ public final class SwarmRoutes {
     private final ClusterNetworks networks;
     private final Attachments attachments;
     private final ClusterTrend trend;
+    private final EventLog events;
 
     public SwarmRoutes(
             LocalNode local,
@@ -47,6 +48,7 @@ public final class SwarmRoutes {
         this.networks = networks;
         this.attachments = new Attachments(gate, local, engine, networks);
         this.trend = new ClusterTrend(local, clock);
+        this.events = new EventLog(local, clock);
     }
 
     /// Adds the routes.
@@ -57,7 +59,7 @@ public final class SwarmRoutes {
         new TasksApi(gate).addTo(router);
         new LogsApi(gate, logs).addTo(router);
         new InfoApi(local, engine, own).addTo(router);
-        new EventsApi(local, engine, clock).addTo(router);
+        new EventsApi(local, engine, events, clock).addTo(router);
         var finder = new NetworkFinder(gate, local, engine);
         new NetworksApi(gate, local, engine, finder, attachments, passThrough).addTo(router);
         new ContainersApi(finder, attachments, networks, engine, passThrough).addTo(router);
@@ -78,9 +80,9 @@ public final class SwarmRoutes {
     }
 
     /// Work beside the requests, each for a thread of its own until that is interrupted: releases the addresses of removed
-    /// containers, and samples the cluster's figures.
+    /// containers, samples the cluster's figures, and keeps its latest events.
     public List<Runnable> background() {
-        return List.of(attachments, trend);
+        return List.of(attachments, trend, events);
     }
 
     /// The `Swarm` header of a ping.
