@@ -127,7 +127,9 @@ class ContainerIT {
                             List.of(new FileReference("key", "key", "key", "7", "8", 0440)),
                             List.of(Specs.file("app", "/etc/app/a.conf"))));
             node.await(task, TaskState.RUNNING);
-            Wait.until("the end of the log", () -> log().contains("done"));
+            // the engine copies the two streams independently
+            Wait.until("the end of the output", () -> log().contains("done"));
+            Wait.until("the error in the log", () -> log().contains("Read-only file system"));
 
             assertThat(log())
                     .contains("hunter2", "x=1", "Read-only file system")
@@ -211,7 +213,9 @@ class ContainerIT {
         TaskStatus before = node.await(task, TaskState.RUNNING);
         node.await(other, TaskState.RUNNING);
         node.close();
-        docker().docker("exec", "web.1." + other, "sh", "-c", "echo > /tmp/stop");
+        // detached, since the container's end may kill this shell
+        docker().docker("exec", "-d", "web.1." + other, "sh", "-c", "echo > /tmp/stop");
+        docker().docker("wait", "web.1." + other);
 
         node = newNode();
 
@@ -273,7 +277,7 @@ class ContainerIT {
                                         timer))) {
             fresh.tasks.apply(
                     new belt.api.Message.Assignments(true, List.of(), List.of(), List.of()));
-            Wait.until("swept", () -> !isRunning());
+            Wait.until("swept", () -> docker().engine.find("web.1." + task).isEmpty());
         }
         node = newNode();
         assertThat(node.await(task, TaskState.FAILED).error())
