@@ -48,6 +48,11 @@ class MembershipIT {
             TestManager second = group.get(1).leading();
             first.awaitEvent("lost");
             assertThat(Samples.put(second.node(), "b")).isInstanceOf(TxResult.Committed.class);
+            // the commit needed only one of the two followers
+            Deadline.in(TestManager.TIMEOUT)
+                    .await(
+                            Duration.ofMillis(5),
+                            () -> first.node().leader().filter(second.id()::equals).isPresent());
             assertThat(first.node().leader()).contains(second.id());
 
             // the leader itself: it transfers leadership, and the next leader removes it

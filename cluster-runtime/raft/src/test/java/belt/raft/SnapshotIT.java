@@ -46,8 +46,7 @@ class SnapshotIT {
                                     .await(
                                             Duration.ofMillis(10),
                                             () ->
-                                                    !files(first, "current", "log_")
-                                                                    .contains("log_0-")
+                                                    files(first, "current", "log_0").isEmpty()
                                                             && files(first, "sm", "snapshot").size()
                                                                     == 2))
                     .isTrue();
@@ -89,6 +88,10 @@ class SnapshotIT {
             int away = group.managers.indexOf(leader) == 2 ? 1 : 2;
             group.get(away).close();
             put(leader, 200);
+            Deadline.in(TestManager.TIMEOUT)
+                    .await(
+                            Duration.ofMillis(10),
+                            () -> files(leader, "current", "log_0").isEmpty());
             assertThat(files(leader, "current", "log_0")).isEmpty();
 
             TestManager back = group.restart(away);
