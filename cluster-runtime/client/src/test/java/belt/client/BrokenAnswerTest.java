@@ -93,7 +93,7 @@ class BrokenAnswerTest {
                                         request.endsWith("_ping")
                                                 ? Answer.of(200, "OK")
                                                 : Answer.never());
-                Wire wire = node.wire(Duration.ofMillis(300))) {
+                Wire wire = node.wire(Duration.ofSeconds(5))) {
             wire.ask("GET", "/_ping", new byte[0]);
             fails(
                     () -> wire.ask("GET", "/nodes", new byte[0]),

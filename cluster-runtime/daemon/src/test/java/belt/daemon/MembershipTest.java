@@ -512,7 +512,7 @@ class MembershipTest {
                                 Role.WORKER,
                                 "batch",
                                 List.of("seven"),
-                                Instant.now().plus(TIMEOUT),
+                                Instant.now().plusSeconds(600),
                                 List.of()));
 
         rotateCa(one);

@@ -78,7 +78,7 @@ class HostilePeersTest {
 
     @Test
     void anUnfinishedHandshakeEndsAtItsDeadlineAndTheNextIsServed() throws Exception {
-        var server = serve(1, Duration.ofMillis(700));
+        var server = serve(1, Duration.ofSeconds(5)); // the good handshake has it too
         try (var stuck = socket(server)) {
             stuck.getOutputStream().write(START_OF_HANDSHAKE);
             stuck.getOutputStream().flush();

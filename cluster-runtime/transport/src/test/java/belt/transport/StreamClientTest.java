@@ -30,7 +30,7 @@ class StreamClientTest {
         try (var socket = listening()) {
             port = socket.getLocalPort();
         }
-        fails(TransportProblem.REFUSED, port, Duration.ofSeconds(5));
+        fails(TransportProblem.REFUSED, port, Recorder.TIMEOUT);
     }
 
     @Test
@@ -44,7 +44,7 @@ class StreamClientTest {
     void saysThatSomebodyElseAnswers() throws Exception {
         try (var socket = listening()) {
             Thread.ofVirtual().start(() -> answer(socket));
-            fails(TransportProblem.TLS_FAILED, socket.getLocalPort(), Duration.ofSeconds(5));
+            fails(TransportProblem.TLS_FAILED, socket.getLocalPort(), Recorder.TIMEOUT);
         }
     }
 

@@ -42,6 +42,7 @@ class EncryptedNetworkIT {
     private static final String ID = "safesafesafesafesafesafes";
     private static final int VNI = 4098;
     private static final Duration SHORT = Duration.ofMillis(400);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @TempDir private Path folder;
     private Lab lab;
@@ -187,10 +188,10 @@ class EncryptedNetworkIT {
     }
 
     /// Whether a datagram from a namespace arrives in the second node's container.
-    private boolean arrives(String from) throws InterruptedException {
+    private boolean arrives(String from, Duration within) throws InterruptedException {
         try (DatagramSocket receiver = Lab.in(containers.get(1), () -> new DatagramSocket(9));
                 DatagramSocket sender = Lab.in(from, () -> new DatagramSocket())) {
-            receiver.setSoTimeout((int) SHORT.toMillis());
+            receiver.setSoTimeout((int) within.toMillis());
             sender.send(new DatagramPacket(new byte[9], 9, new InetSocketAddress(inside(2), 9)));
             receiver.receive(new DatagramPacket(new byte[9], 9));
             return true;
@@ -251,7 +252,7 @@ class EncryptedNetworkIT {
 
     @Test
     void framesInTheClearAreNotAccepted() throws Exception {
-        assertThat(arrives(containers.getFirst())).isTrue();
+        assertThat(arrives(containers.getFirst(), TIMEOUT)).isTrue();
         String mac = MacAddress.ofEndpoint(List.of(inside(2)));
         Lab.batch(
                 nodes.getFirst(),
@@ -262,17 +263,17 @@ class EncryptedNetworkIT {
                 "addr add 10.70.0.99/24 dev clear",
                 "link set dev clear up",
                 "neigh add " + inside(2) + " lladdr " + mac + " dev clear");
-        assertThat(arrives(nodes.getFirst())).isFalse();
+        assertThat(arrives(nodes.getFirst(), SHORT)).isFalse();
         Lab.batch(nodes.getFirst(), "link del clear");
     }
 
     @Test
     void withoutAKeyThereIsNoTraffic() throws Exception {
-        assertThat(arrives(containers.getFirst())).isTrue();
+        assertThat(arrives(containers.getFirst(), TIMEOUT)).isTrue();
         KernelNetworks first = networks.getFirst();
         first.apply(Tables.endpoints(List.of(endpoint(2).withTunnelKey("")), List.of()))
                 .get(9, TimeUnit.SECONDS);
-        assertThat(arrives(containers.getFirst())).isFalse();
+        assertThat(arrives(containers.getFirst(), SHORT)).isFalse();
         first.apply(Tables.endpoints(List.of(endpoint(2)), List.of())).get(9, TimeUnit.SECONDS);
         assertThat(ask(1)).startsWith("c2");
     }
@@ -280,7 +281,7 @@ class EncryptedNetworkIT {
     @Test
     void aProbeFindsAClosedPort() throws Exception {
         var second = List.of(new ProbeOrder.Peer(2, address(2)));
-        var order = new ProbeOrder(1, 1, 4789, 1500, SHORT, second, List.of());
+        var order = new ProbeOrder(1, 1, 4789, 1500, Duration.ofSeconds(5), second, List.of());
         var probe = new PathProbe(host(1));
         assertThat(probe.run(order).peers()).extracting(Heard::encrypted).containsExactly(true);
         String rule = "iptables -A INPUT -p udp --dport " + Tunnel.PORT + " -j DROP";

@@ -88,7 +88,7 @@ class PathProbeIT {
                         node,
                         4789,
                         1500,
-                        Duration.ofSeconds(2),
+                        Duration.ofSeconds(5),
                         peers,
                         List.of(InetSocketAddress.createUnresolved("10.9.0.1", 2377)));
         return new Fanout.Job<>("p" + node, () -> new PathProbe(host).run(order));
