@@ -270,7 +270,7 @@ class MachineVerbsIT {
         assertThat(System.nanoTime() - begun)
                 .as("nobody is asked: far below any time-out of a network")
                 .isLessThan(5_000_000_000L);
-        assertThat(ok("ls", "-t", "1", "-f", "{{.Name}} {{.State}}"))
+        assertThat(ok("ls", "-t", "5", "-f", "{{.Name}} {{.State}}"))
                 .isEqualTo("m1 Running\nm2 Timeout\n");
         assertThat(ok("status", "m2")).isEqualTo("Stopped\n");
         assertThat(ok("rm", "-y", "m2")).endsWith("Successfully removed m2\n");

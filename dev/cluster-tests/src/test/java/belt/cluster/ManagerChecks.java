@@ -2,6 +2,7 @@ package belt.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -40,8 +41,8 @@ abstract class ManagerChecks {
         assertThat(sh.fails(1, "echo SWMKEY-1-" + "A".repeat(43) + " | on node3 swarm unlock"))
                 .contains("invalid key provided");
         sh.ok("docker swarm unlock-key -q | on node3 swarm unlock");
+        sh.await("belt logs --unit beltd node3", ".*rebuilding the Raft log.*");
         sh.await("on node3 node ls --format '{{.ManagerStatus}}' | grep -c Reachable", "2");
-        assertThat(sh.ok("belt logs --unit beltd node3")).contains("rebuilding the Raft log");
         sh.ok("docker swarm update --autolock=false");
     }
 
@@ -52,7 +53,10 @@ abstract class ManagerChecks {
         assertThat(sh.fails(10, "belt rm -y node3")).contains("tolerance 1 → 0");
         assertThat(sh.ok("belt node demote node2 node3 2>&1")).contains("tolerance 1 → 0");
         sh.await("docker node ls --format '{{.ManagerStatus}}'", "Leader");
-        sh.await("belt ssh node3 -- ls /var/lib/belt/raft | wc -l", "0");
+        for (String node : List.of("node2", "node3")) {
+            sh.await("belt ssh " + node + " -- ls /var/lib/belt/raft | wc -l", "0");
+            sh.await("on " + node + " node ls 2>&1", ".*Worker nodes can't be used.*");
+        }
         sh.awaitNodes();
     }
 }

@@ -103,7 +103,13 @@ class NetworksIT {
     @Order(2)
     void everyNodeLeadsToEveryTaskWithTheClientsAddress() throws Exception {
         for (String node : NODES) {
-            Operator.eventually("tasks answer through " + node, () -> answers(node));
+            Set<String> seen = new TreeSet<>();
+            Operator.eventually(
+                    "all tasks answer through " + node,
+                    () -> {
+                        TASK.matcher(pageThrough(node)).results().forEach(m -> seen.add(m.group(1)));
+                        return seen.size() >= 4;
+                    });
         }
         Set<String> clients = new TreeSet<>();
         for (String node : NODES) {
@@ -379,6 +385,8 @@ class NetworksIT {
                 NODES.stream().filter(each -> !each.equals(leader)).findFirst().orElseThrow();
         operator.belt("active", alive).succeeds();
         Operator.eventually(
+                "another manager leads", () -> operator.succeeds("docker", "service", "ls"));
+        Operator.eventually(
                 "all web tasks answer through " + alive,
                 () -> replicas().getOrDefault("shop_web", "").equals("4/4") && answers(alive));
         operator.belt("start", "-y", "worker2", leader).succeeds();
@@ -419,8 +427,12 @@ class NetworksIT {
     }
 
     private boolean answers(String node) {
+        return TASK.matcher(pageThrough(node)).find();
+    }
+
+    private String pageThrough(String node) {
         try {
-            return TASK.matcher(operator.get("http://" + addresses.get(node) + ":8080/")).find();
+            return operator.get("http://" + addresses.get(node) + ":8080/");
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }

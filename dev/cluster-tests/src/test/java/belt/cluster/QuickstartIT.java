@@ -236,6 +236,9 @@ class QuickstartIT {
 
         operator.belt("start", "-y", "manager[1:2]").succeeds();
         operator.belt("active", "manager1").succeeds();
+        for (String former : List.of("manager1", "manager2")) {
+            Operator.eventually(former + " knows that it is a worker", () -> isWorker(former));
+        }
         var worker = operator.belt("docker", "node", "ls");
         assertThat(worker.code()).isEqualTo(1);
         assertThat(worker.err())
@@ -254,6 +257,12 @@ class QuickstartIT {
     private Operator.Result goesOnAlone() throws Exception {
         return operator.belt(
                 "--host", "manager3", "docker", "swarm", "init", "--force-new-cluster");
+    }
+
+    /// As the node itself sees it.
+    private boolean isWorker(String node) {
+        return quiet(() -> operator.belt("--host", node, "docker", "node", "ls").err())
+                .contains("Worker nodes can't be used");
     }
 
     private List<String> managers() {
