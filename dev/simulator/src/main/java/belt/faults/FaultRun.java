@@ -110,7 +110,7 @@ record FaultRun(int accepted, int unanswered, int faults, Duration recovery, Lis
     /// Compares twice: the second time with the log of another leader.
     private static List<String> wrong(FaultyCluster cluster, Map<String, Expected> told)
             throws IOException, InterruptedException, SimulationFailed {
-        int leader = cluster.leader();
+        int leader = cluster.leader(RECOVERY);
         var wrong = new ArrayList<>(wrong(cluster.content(leader, RECOVERY), told, leader));
         var killed = new Fault.Killed(leader);
         cluster.begin(killed);

@@ -135,18 +135,21 @@ final class FaultyCluster {
         }
     }
 
-    /// The number of the manager that leads.
-    int leader() throws SimulationFailed {
-        for (int i = 0; i < managers.size(); i++) {
-            try {
-                if (new ManagerApi(managers.get(i).socket()).leads()) {
-                    return i;
+    /// The number of the manager that leads. Waits for the end of an election.
+    int leader(Duration limit) throws InterruptedException, SimulationFailed {
+        Deadline deadline = Deadline.in(limit);
+        do {
+            for (int i = 0; i < managers.size(); i++) {
+                try {
+                    if (new ManagerApi(managers.get(i).socket()).leads()) {
+                        return i;
+                    }
+                } catch (IOException | SimulationFailed _) {
+                    // it has just been started
                 }
-            } catch (IOException | SimulationFailed _) {
-                // it has just been started
             }
-        }
-        throw new SimulationFailed("there is no leader");
+        } while (deadline.pause(POLL));
+        throw new SimulationFailed("there has been no leader for " + limit.toSeconds() + " s");
     }
 
     void end() throws IOException, InterruptedException, SimulationFailed {
