@@ -51,7 +51,6 @@ class AccountLimiterIT {
         Collections.sort(times);
         long window = LimitedProcess.WINDOW.length().toMillis();
         for (int i = LimitedProcess.WINDOW.calls(); i < times.size(); i++) {
-            // a process may print late, so the measured time is slightly shorter than the real one
             assertThat(times.get(i) - times.get(i - LimitedProcess.WINDOW.calls()))
                     .isGreaterThan(window - 250);
         }

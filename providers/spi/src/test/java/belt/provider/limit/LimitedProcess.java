@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// A separate process that takes calls and prints their times, or that takes the lock and keeps it.
 final class LimitedProcess {
@@ -20,7 +22,11 @@ final class LimitedProcess {
     private LimitedProcess() {}
 
     static AccountLimiter limiter(Path folder) {
-        var around = new Surroundings(InstantSource.system(), Waiting.real(), Map.of(), folder);
+        return limiter(folder, InstantSource.system());
+    }
+
+    private static AccountLimiter limiter(Path folder, InstantSource clock) {
+        var around = new Surroundings(clock, Waiting.real(), Map.of(), folder);
         return new AccountLimiter(
                 around, "test", "cloud", Secret.of("t"), List.of(WINDOW), Duration.ofMinutes(1));
     }
@@ -38,10 +44,19 @@ final class LimitedProcess {
             }
             return;
         }
-        AccountLimiter limiter = limiter(folder);
+        // the time at which a call was allowed: on a busy host, take() returns much later
+        var lastRead = new AtomicLong();
+        AccountLimiter limiter =
+                limiter(
+                        folder,
+                        () -> {
+                            Instant now = Instant.now();
+                            lastRead.set(now.toEpochMilli());
+                            return now;
+                        });
         for (int i = 0; i < Integer.parseInt(args[1]); i++) {
             limiter.take();
-            System.out.println(System.currentTimeMillis());
+            System.out.println(lastRead.get());
         }
     }
 }
