@@ -123,6 +123,8 @@ class SuperviseScriptIT {
 
         assertThat(within(() -> status().startsWith("demo running"))).isTrue();
         assertThat(status()).isNotEqualTo(before);
+        // the daemon counts as running before it has written its line
+        assertThat(within(() -> runs() >= 2)).isTrue();
         assertThat(runs()).isEqualTo(2);
     }
 

@@ -214,8 +214,9 @@ class QuestionsIT {
             try (Pty terminal = belt("ssh", "-y", "n[1:2]", "--", "echo in")) {
                 terminal.await("Passphrase of " + key + ": ");
                 terminal.type("sesame\n");
-                terminal.await("n1: in");
-                terminal.await("n2: in");
+                // either machine may answer first
+                assertThat(terminal.await(": in") + terminal.await(": in"))
+                        .contains("n1: in", "n2: in");
                 assertThat(terminal.end()).doesNotContain("Passphrase");
             }
             try (Pty terminal =
