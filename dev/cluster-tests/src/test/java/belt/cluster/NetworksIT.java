@@ -107,7 +107,9 @@ class NetworksIT {
             Operator.eventually(
                     "all tasks answer through " + node,
                     () -> {
-                        TASK.matcher(pageThrough(node)).results().forEach(m -> seen.add(m.group(1)));
+                        TASK.matcher(pageThrough(node))
+                                .results()
+                                .forEach(m -> seen.add(m.group(1)));
                         return seen.size() >= 4;
                     });
         }
