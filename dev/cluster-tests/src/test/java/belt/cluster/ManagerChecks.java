@@ -48,6 +48,24 @@ abstract class ManagerChecks {
 
     @Test
     @Order(2)
+    void theDoctorFindsAManagerThatDoesNotHearTheLeader() throws Exception {
+        sh.ssh(
+                "node3",
+                "iptables -I INPUT -p tcp --dport 2378 -j DROP; iptables -I OUTPUT -p tcp --dport 2378 -j DROP");
+        try {
+            sh.await(
+                    "belt doctor | grep -o '^node.*: .*\\|doctor\\.[a-z-]*'",
+                    "node3: [^\n]*\ndoctor.raft-port-closed");
+        } finally {
+            sh.ssh(
+                    "node3",
+                    "iptables -D INPUT -p tcp --dport 2378 -j DROP; iptables -D OUTPUT -p tcp --dport 2378 -j DROP");
+        }
+        sh.await("on node3 node ls --format '{{.ManagerStatus}}' | grep -c Reachable", "2");
+    }
+
+    @Test
+    @Order(3)
     void plansSayHowManyFailuresAreToleratedAfterwards() throws Exception {
         assertThat(sh.ok("belt stop --plan node3 2>&1")).contains("tolerance 1 → 0");
         assertThat(sh.fails(10, "belt rm -y node3")).contains("tolerance 1 → 0");

@@ -109,7 +109,7 @@ abstract class ObservationChecks {
         assertThat(sh.ok("docker service ls")).doesNotContain("late");
     }
 
-    /// Last, since it counts as interrupted only after a minute.
+    /// Late, since it counts as interrupted only after a minute.
     @Test
     @Order(7)
     void theUpThatWasKilledIsFinishedByAttachingToIt() throws Exception {
@@ -117,6 +117,17 @@ abstract class ObservationChecks {
         sh.ok("belt op attach -y $(belt op ls | grep interrupted | cut -f 1)");
         assertThat(sh.ok("belt op ls")).doesNotContain("interrupted", "running");
         assertThat(sh.ok("belt up -y belt.yaml")).startsWith("nothing to do");
+    }
+
+    @Test
+    @Order(8)
+    void upJoinsANodeThatLeftAndPastEventsTellOfIt() throws Exception {
+        sh.ok("on node3 swarm leave; belt up -y belt.yaml");
+        sh.awaitNodes();
+        assertThat(sh.ok("belt events --since 1h --until 0s --filter node=node3"))
+                .containsSubsequence("state ready → down", "→ ready");
+        assertThat(sh.ok("docker events --since 1h --until 0s --filter service=late"))
+                .contains("service create");
         sh.ok("docker service rm late; rm belt.yaml");
     }
 

@@ -211,7 +211,8 @@ class QuickstartIT {
                 .contains("without manager1, manager2 only 1 of 3 managers answers");
         operator.belt("restart", "-y", "manager[1:3]").succeeds();
         assertThat(leader()).isNotEmpty();
-        assertThat(readyNodes()).isEqualTo(5);
+        // the workers follow the last leader a moment later
+        Operator.eventually("all nodes are ready", () -> readyNodes() == 5);
     }
 
     @Test
@@ -227,6 +228,7 @@ class QuickstartIT {
         var leaderless = operator.belt("node", "ls");
         assertThat(leaderless.code()).isEqualTo(7);
         assertThat(leaderless.err()).contains("does not have a leader").contains("belt start");
+        assertThat(operator.belt("doctor", "manager3").out()).contains("[doctor.no-quorum]");
 
         operator.belt("active", "manager3").succeeds();
         goesOnAlone().succeeds();
