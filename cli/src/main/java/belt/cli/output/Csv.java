@@ -25,10 +25,10 @@ final class Csv {
     }
 
     /// A column for each member that any row has, nested ones by their path: `Spec.Name`. A list is one cell of JSON.
-    static List<String> lines(List<Map<String, Object>> data) {
+    static List<String> lines(List<? extends Map<String, ?>> data) {
         var rows = new ArrayList<Map<String, String>>();
         var paths = new LinkedHashSet<String>();
-        for (Map<String, Object> each : data) {
+        for (Map<String, ?> each : data) {
             var cells = new LinkedHashMap<String, String>();
             flatten("", each, cells);
             paths.addAll(cells.keySet());

@@ -108,7 +108,7 @@ public final class Out implements Reporter {
     /// Prints a document whose form others have defined, so without `kind` and `apiVersion`.
     ///
     /// @param usual its format unless another one is asked for: `json` or `yaml`
-    public void document(Map<String, Object> data, String usual) {
+    public void document(Map<String, ?> data, String usual) {
         switch (structured() ? style.format() : usual) {
             case "json" -> line(Json.pretty(data));
             case "yaml" -> io.out().print(Yaml.text(data));
@@ -280,7 +280,7 @@ public final class Out implements Reporter {
         }
     }
 
-    private void byExpression(Map<String, Object> data) {
+    private void byExpression(Map<String, ?> data) {
         if (style.format().startsWith("jsonpath=")) {
             byPath(data);
         } else {
