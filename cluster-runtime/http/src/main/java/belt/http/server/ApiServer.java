@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import org.eclipse.jetty.http.HttpCompliance;
 import org.eclipse.jetty.http.UriCompliance;
@@ -27,6 +28,7 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 /// a virtual thread. The settings and the reasons behind them are in `docs/design/http.md`.
 public final class ApiServer implements AutoCloseable {
     private static final int HEAD_LIMIT_BYTES = 256 << 10;
+    private static final int LONG_HEADS = 16;
     private static final int IDLE_MILLIS = 30_000;
     private static final int MAX_TRANSFER_BUFFER = 65_536;
     private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
@@ -46,6 +48,7 @@ public final class ApiServer implements AutoCloseable {
     private final Server server;
     private final List<SocketFile> socketFiles = new ArrayList<>();
     private final HeadDeadline headDeadline;
+    private final Semaphore longHeads = new Semaphore(LONG_HEADS);
 
     private ApiServer(Server server, Duration headTime) {
         this.server = server;
@@ -130,7 +133,7 @@ public final class ApiServer implements AutoCloseable {
 
     private SocketFile addUnix(Listener.Unix unix) {
         SocketFile file = new SocketFile(unix);
-        HttpConnectionFactory factory = new HttpClients(http());
+        HttpConnectionFactory factory = new HttpClients(http(), longHeads);
         factory.setInputBufferSize(16_384);
         var connector = new UnixConnector(server, factory, file::bound);
         connector.setUnixDomainPath(file.prepare());
@@ -151,13 +154,16 @@ public final class ApiServer implements AutoCloseable {
         ssl.setEndpointIdentificationAlgorithm(null); // clients have names, not addresses
         HttpConfiguration https = http();
         https.addCustomizer(new SecureRequestCustomizer(false));
-        addTcp(tls.address(), new HalfClosingTls(ssl, "http/1.1"), new HttpClients(https));
+        addTcp(
+                tls.address(),
+                new HalfClosingTls(ssl, "http/1.1"),
+                new HttpClients(https, longHeads));
     }
 
     private void addLoopback(int port) {
         addTcp(
                 new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port),
-                new HttpClients(http()));
+                new HttpClients(http(), longHeads));
     }
 
     private void addTcp(InetSocketAddress address, ConnectionFactory... factories) {

@@ -3,6 +3,7 @@ package belt.http.server;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.util.thread.Invocable;
 
 /// Reads a body chunk by chunk, blocking the calling virtual thread.
@@ -27,7 +28,9 @@ public final class BodySource {
                 source.demand(onArrival);
                 awaitArrival();
             } else if (Content.Chunk.isFailure(chunk)) {
-                throw new IOException("request body broke off", chunk.getFailure());
+                var broken = new EofException("request body broke off"); // which Jetty does not log
+                broken.initCause(chunk.getFailure());
+                throw broken;
             } else {
                 return chunk;
             }

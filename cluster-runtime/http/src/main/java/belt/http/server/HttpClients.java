@@ -1,5 +1,7 @@
 package belt.http.server;
 
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.eclipse.jetty.http.HostPortHttpField;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
@@ -11,12 +13,19 @@ import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.internal.HttpConnection;
 
 /// HTTP/1.1 as Docker's engine accepts it: Debian's docker command of version 20.10 sends an empty `Host` on a Unix
-/// socket when it asks for an upgrade, which Jetty rejects in every mode.
+/// socket when it asks for an upgrade, which Jetty rejects in every mode. Only a few connections may have long heads.
 final class HttpClients extends HttpConnectionFactory {
     private static final HttpField HOST = new HostPortHttpField("docker");
 
-    HttpClients(HttpConfiguration configuration) {
+    /// A connection keeps the buffer of its longest head.
+    private static final int USUAL_HEAD_BYTES = 16 << 10;
+
+    private final Semaphore longHeads;
+
+    /// @param longHeads a permit for each connection that may have a head above the usual size
+    HttpClients(HttpConfiguration configuration, Semaphore longHeads) {
         super(configuration);
+        this.longHeads = longHeads;
     }
 
     @Override
@@ -26,14 +35,53 @@ final class HttpClients extends HttpConnectionFactory {
         return configure(connection, connector, endPoint);
     }
 
-    private static final class AnyHost extends HttpConnection {
+    private final class AnyHost extends HttpConnection {
+        private final AtomicBoolean hasPermit = new AtomicBoolean();
+
         AnyHost(HttpConfiguration configuration, Connector connector, EndPoint endPoint) {
             super(configuration, connector, endPoint);
         }
 
         @Override
+        public void onFillable() {
+            super.onFillable();
+            limitHead();
+        }
+
+        private void limitHead() {
+            if (getParser().getHeaderLength() <= USUAL_HEAD_BYTES || hasPermit.get()) {
+                return;
+            }
+            if (!longHeads.tryAcquire()) {
+                getEndPoint().close();
+            } else if (hasPermit.getAndSet(true)) {
+                longHeads.release();
+            } else if (!getEndPoint().isOpen()) {
+                releasePermit(); // onClose has run already
+            }
+        }
+
+        @Override
+        public void onClose(Throwable cause) {
+            super.onClose(cause);
+            releasePermit();
+        }
+
+        private void releasePermit() {
+            if (hasPermit.getAndSet(false)) {
+                longHeads.release();
+            }
+        }
+
+        @Override
         protected RequestHandler newRequestHandler() {
             return new RequestHandler() {
+                @Override
+                public boolean headerComplete() {
+                    limitHead();
+                    return super.headerComplete();
+                }
+
                 @Override
                 public void parsedHeader(HttpField field) {
                     String value = field.getValue();

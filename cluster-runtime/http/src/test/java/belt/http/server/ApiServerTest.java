@@ -208,6 +208,26 @@ class ApiServerTest {
     }
 
     @Test
+    void onlyAFewConnectionsMayHaveLongHeads() throws Exception {
+        String request = "GET / HTTP/1.1\r\nHost: docker\r\nX: " + "y".repeat(20_000) + "\r\n\r\n";
+        var open = new ArrayList<RawClient>();
+        try (ApiServer _ = patient(ECHO)) {
+            for (int i = 0; i < 16; i++) {
+                open.add(client().send(request));
+                assertThat(open.getLast().until("1.51 ")).contains("200 OK");
+            }
+            try (RawClient another = client()) {
+                assertThat(another.send(request).rest()).isEmpty();
+            }
+            assertThat(answer(post("Content-Length: 2") + "hi")).contains("200 OK");
+        } finally {
+            for (RawClient each : open) {
+                each.close();
+            }
+        }
+    }
+
+    @Test
     void largeBodiesShareABoundedMemory() {
         var bodies = new BodyLimiter(Duration.ZERO, 8 << 20);
         try (BodyLimiter.Share first = bodies.share();
