@@ -189,6 +189,7 @@ public final class ClusterKeys {
     /// Makes a new client certificate in place of the present one, from the same CA.
     public void renewClientCertificate(String user) {
         cluster.access().require("replace the client certificate");
+        operatorCa(); // without the CA the present certificate could not be replaced, and must stay
         try {
             Files.deleteIfExists(cluster.certificates().resolve("cert.pem"));
         } catch (IOException e) {
