@@ -127,12 +127,13 @@ final class Adopt implements Command {
                 fresh.values().forEach(machine -> call.out().plan("+ " + line(machine)));
                 return false;
             }
-            clusterContext.cluster().inventory().setDamagedAside();
-            clusterContext.cluster().inventory().put(fresh.values());
-            call.out().list(MachineTable.view(), List.copyOf(fresh.values()));
+            // first, so that a key that is refused leaves the records as they were
             keyFile.ifPresent(file ->
                     new ClusterKeys(clusterContext.cluster(), call.io().clock())
                             .takeSshKey(call.io().directory().resolve(file)));
+            clusterContext.cluster().inventory().setDamagedAside();
+            clusterContext.cluster().inventory().put(fresh.values());
+            call.out().list(MachineTable.view(), List.copyOf(fresh.values()));
             new ClusterSsh(call.invocation(), clusterContext.cluster()).pin(fresh.values());
             sayWhatLacks(call, clusterContext.cluster());
             return true;
