@@ -126,13 +126,21 @@ public final class Apis implements AutoCloseable {
     /// The operator's certificate, renewed where more than half of its life has passed and the CA's key is at hand.
     public synchronized Credentials credentials() {
         if (credentials == null) {
-            Credentials read = hasCertificate() ? Credentials.read(cluster.certificates()) : null;
+            Credentials read = hasCertificate() ? stored() : null;
             if (read == null || aged(read.certificate())) {
                 read = renewed(read);
             }
             credentials = read;
         }
         return credentials;
+    }
+
+    private Credentials stored() {
+        try {
+            return Credentials.read(cluster.certificates());
+        } catch (BeltException.MissingCredentials e) {
+            throw canRenew() ? e.withRemedy("belt cert renew") : e;
+        }
     }
 
     private Credentials renewed(@Nullable Credentials old) {

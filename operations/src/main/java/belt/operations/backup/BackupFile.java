@@ -113,7 +113,10 @@ public final class BackupFile {
             all = Files.readAllBytes(file);
         } catch (IOException e) {
             throw new BeltException.InvalidInput(
-                    BackupProblem.FILE, file + " cannot be read: " + FileFailure.reason(e), e);
+                            BackupProblem.FILE,
+                            file + " cannot be read: " + FileFailure.reason(e),
+                            e)
+                    .withRemedy("name a file that belt cluster backup wrote");
         }
         String start =
                 new String(all, 0, Math.min(all.length, LONGEST_HEAD), StandardCharsets.ISO_8859_1);

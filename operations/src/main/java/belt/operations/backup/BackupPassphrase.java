@@ -49,11 +49,15 @@ final class BackupPassphrase {
                     SecretSource.parse(VARIABLE, source.get())
                             .fetch(invocation.environment(), VARIABLE);
             if (!right.test(given)) {
-                throw refused(
-                        "the passphrase that "
-                                + VARIABLE
-                                + " names is "
-                                + (longEnough(given) ? "not the right one" : "too short"));
+                String named = "the passphrase that " + VARIABLE + " names is ";
+                throw longEnough(given)
+                        ? refused(named + "not the right one")
+                                .withRemedy("name the passphrase with which the backup was made")
+                        : refused(named + "too short")
+                                .withRemedy(
+                                        "name a passphrase of at least "
+                                                + SHORTEST
+                                                + " characters");
             }
             return given;
         }

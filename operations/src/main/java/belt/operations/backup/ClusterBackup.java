@@ -64,9 +64,8 @@ public final class ClusterBackup {
             NodeInfo node = apis.of(machine).node();
             if (node.member()) {
                 throw new BeltException.Conflict(
-                                BackupProblem.MEMBER,
-                                machine.name() + " is a " + node.role() + " of a cluster already")
-                        .withRemedy("belt node ls");
+                        BackupProblem.MEMBER,
+                        machine.name() + " is a " + node.role() + " of a cluster already");
             }
             List<Machine> others =
                     context.cluster().inventory().machines().stream()

@@ -2,6 +2,7 @@ package belt.operations.bench;
 
 import belt.client.JsonObject;
 import belt.core.BeltException;
+import belt.core.FileFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +88,9 @@ public record BenchResult(
             }
         } catch (IOException e) {
             throw new BeltException.InvalidInput(
-                    BenchProblem.UNREADABLE, "cannot read " + file + ": " + e.getMessage(), e);
+                    BenchProblem.UNREADABLE,
+                    "cannot read " + file + ": " + FileFailure.reason(e),
+                    e);
         }
         throw new BeltException.InvalidInput(
                 BenchProblem.UNREADABLE, file + " has no results that this belt can read");

@@ -93,8 +93,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
         new Managers(Optional.of(nodes))
                 .lossWithout(leader)
                 .ifPresent(loss -> {
-                    throw new BeltException.Refused(BenchProblem.TOO_FEW_MANAGERS, loss)
-                            .withRemedy("belt node ls");
+                    throw new BeltException.Refused(BenchProblem.TOO_FEW_MANAGERS, loss);
                 });
     }
 

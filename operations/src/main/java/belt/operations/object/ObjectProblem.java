@@ -4,7 +4,7 @@ import belt.core.ProblemCode;
 
 /// Why objects are not recorded or made.
 public enum ObjectProblem implements ProblemCode {
-    UNREADABLE("objects.unreadable", "Write such a file with belt play record"),
+    UNREADABLE("objects.unreadable", "Name a JSON file with networks, services and nodes by name"),
     NOTHING("objects.nothing-recorded", "Look for the change with belt history");
 
     private final String id;

@@ -8,6 +8,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
+import belt.core.FileFailure;
 import belt.core.json.Json;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
@@ -70,7 +71,10 @@ final class BenchRun implements Command {
             AtomicFile.of(file).write(Json.pretty(result.data()));
         } catch (IOException e) {
             throw new BeltException.InvalidInput(
-                    BenchProblem.UNREADABLE, "cannot write " + file + ": " + e.getMessage(), e);
+                            BenchProblem.UNREADABLE,
+                            "cannot write " + file + ": " + FileFailure.reason(e),
+                            e)
+                    .withRemedy("name a file in a folder that you may write");
         }
     }
 

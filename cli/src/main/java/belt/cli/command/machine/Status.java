@@ -11,6 +11,7 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.NaturalOrder;
 import belt.core.Nearest;
+import belt.core.Words;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.OperateProblem;
 import belt.operations.invocation.RequestProblem;
@@ -60,10 +61,11 @@ final class Status implements Command {
         List<Machine> last = MachineOperations.refreshed(clusterContext, false);
         show(call, last);
         if (!reached) {
+            int there = (int) inState(last, wanted);
             throw new BeltException.StillRunning(
                     OperateProblem.WAIT,
-                    inState(last, wanted)
-                            + " machines are "
+                    Words.count(there, "machine")
+                            + (there == 1 ? " is " : " are ")
                             + MachineOperations.word(wanted)
                             + ", waited for "
                             + count);

@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
+import belt.core.FileFailure;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.object.ClusterObjects;
@@ -70,7 +71,9 @@ final class Put implements Command {
             return ClusterObjects.read(text, file);
         } catch (IOException e) {
             throw new BeltException.InvalidInput(
-                    ObjectProblem.UNREADABLE, "cannot read " + file + ": " + e.getMessage(), e);
+                    ObjectProblem.UNREADABLE,
+                    "cannot read " + file + ": " + FileFailure.reason(e),
+                    e);
         }
     }
 }

@@ -8,6 +8,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
+import belt.core.FileFailure;
 import belt.operations.api.Apis;
 import belt.operations.object.ChangeRecorder;
 import belt.operations.object.ClusterObjects;
@@ -63,7 +64,10 @@ final class RecordCommand implements Command {
                     .write(new RecordedPlaybook(name, objects).text());
         } catch (IOException e) {
             throw new BeltException.InvalidInput(
-                    ObjectProblem.UNREADABLE, "cannot write " + file + ": " + e.getMessage(), e);
+                            ObjectProblem.UNREADABLE,
+                            "cannot write " + file + ": " + FileFailure.reason(e),
+                            e)
+                    .withRemedy("name a file in a folder that you may write");
         }
         call.out().answer(Result.of("file", file));
         call.out().next("belt play " + file);
