@@ -51,7 +51,8 @@ class NodeCommandsTest {
         assertThat(run.out).contains("node1", "Leader");
         assertThat(run.err).contains("node2 is a worker: asking node1");
         run.belt(7, "node", "ls", "-n", "node3");
-        assertThat(run.err).contains("node3 answers, its membership is inactive");
+        assertThat(run.err)
+                .contains("node3 answers, its membership is inactive", "[swarm.no-manager]");
     }
 
     @Test

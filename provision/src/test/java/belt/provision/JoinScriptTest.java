@@ -79,7 +79,8 @@ class JoinScriptTest {
                 .contains("<<'END_OF_OPERATOR'\n#!/bin/sh\necho $HOME >x\nEND_OF_OPERATOR\n");
         assertThatThrownBy(() -> script(false, "#!/bin/sh\nEND_OF_OPERATOR\nrm -rf x\n"))
                 .isInstanceOf(BeltException.InvalidInput.class)
-                .hasMessageContaining("END_OF_OPERATOR");
+                .hasMessageContaining("END_OF_OPERATOR")
+                .hasFieldOrPropertyWithValue("code", ProvisionProblem.USER_DATA);
     }
 
     @Test

@@ -174,7 +174,8 @@ class NodePlannerTest {
 
         assertThatThrownBy(() -> plan(new TestFacts()))
                 .isInstanceOf(BeltException.NotFound.class)
-                .hasMessage("node1 cannot become a node: there is no node bundle for x86_64");
+                .hasMessage("node1 cannot become a node: there is no node bundle for x86_64")
+                .hasFieldOrPropertyWithValue("code", ProvisionProblem.NO_BUNDLE);
     }
 
     @Test

@@ -244,7 +244,8 @@ class NodeProvisionerIT {
                 .hasMessage("p1: /run/belt/docker.sock does not answer: its daemon has ended")
                 .satisfies(e ->
                         assertThat(((BeltException) e).detail().orElseThrow())
-                                .contains("beltd.yaml:3: unknown key"));
+                                .contains("beltd.yaml:3: unknown key"))
+                .hasFieldOrPropertyWithValue("code", ProvisionProblem.SERVICE_DID_NOT_START);
     }
 
     private void vanishes(SshSession session, NodeSpec spec) throws Exception {

@@ -186,7 +186,8 @@ class SystemsTest {
                 .contains("install docker.io, ca-certificates")
                 .doesNotContain("write /etc/belt/system (0644)");
         assertThatThrownBy(() -> plan(facts, Optional.of(SystemRelease.parse("alpine"))))
-                .hasMessage("node1: the packages of alpine need apk, which this machine lacks");
+                .hasMessage("node1: the packages of alpine need apk, which this machine lacks")
+                .hasFieldOrPropertyWithValue("code", ProvisionProblem.UNSUPPORTED_SYSTEM);
     }
 
     private static List<String> summaries(List<Step> steps) {

@@ -90,7 +90,8 @@ class NodeFileRendererTest {
 
         assertThatThrownBy(() -> renderer.render(file))
                 .isInstanceOf(BeltException.InvalidInput.class)
-                .hasMessageContaining("\"1\\nkernel.panic=1\"");
+                .hasMessageContaining("\"1\\nkernel.panic=1\"")
+                .hasFieldOrPropertyWithValue("code", TemplateProblem.VALUE_UNUSABLE);
     }
 
     private void golden(String name, NodeFile file) throws IOException {

@@ -31,7 +31,8 @@ class TextFileTest {
         byte[] latin = ("a: b\n\n# " + TEXT).getBytes(StandardCharsets.ISO_8859_1);
         assertThatThrownBy(() -> TextFile.decode("belt.yaml", latin))
                 .isInstanceOf(BeltException.InvalidInput.class)
-                .hasMessage("belt.yaml:3: not UTF-8 (byte 0xf6)");
+                .hasMessage("belt.yaml:3: not UTF-8 (byte 0xf6)")
+                .hasFieldOrPropertyWithValue("code", CoreProblem.NOT_UTF8);
         byte[] cut = marked(StandardCharsets.UTF_16LE);
         assertThatThrownBy(() -> TextFile.decode("f", java.util.Arrays.copyOf(cut, cut.length - 1)))
                 .isInstanceOf(BeltException.InvalidInput.class)

@@ -14,6 +14,7 @@ import belt.core.RandomId;
 import belt.core.Secret;
 import belt.daemon.api.DaemonControl;
 import belt.daemon.config.DaemonConfig;
+import belt.daemon.config.DaemonProblem;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.join.Joining;
 import belt.daemon.membership.ClusterNode;
@@ -647,7 +648,9 @@ class MembershipTest {
                                     return read != null
                                             && read.workerToken().reveal().equals(worker);
                                 }));
-        assertThatThrownBy(() -> again.unlock(key)).hasMessage("swarm is not locked");
+        assertThatThrownBy(() -> again.unlock(key))
+                .hasMessage("swarm is not locked")
+                .hasFieldOrPropertyWithValue("code", DaemonProblem.NOT_LOCKED);
     }
 
     private static Fields json(String text) {

@@ -56,7 +56,8 @@ class LaterApiTest {
                 .isInstanceOf(BeltException.InvalidInput.class)
                 .hasMessage(
                         "the engine of this node speaks API 1.41 and does not know a volume's"
-                                + " subpath, which came with API 1.45");
+                                + " subpath, which came with API 1.45")
+                .hasFieldOrPropertyWithValue("code", EngineProblem.REFUSED);
         assertThatCode(() -> LaterApi.check(withSubpath("tenant1"), "1.45"))
                 .doesNotThrowAnyException();
     }

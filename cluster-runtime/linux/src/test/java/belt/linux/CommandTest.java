@@ -33,20 +33,23 @@ class CommandTest {
         assertThatThrownBy(() ->
                         Command.of("sh", "-c", "echo first; echo no luck >&2; exit 3").output())
                 .isInstanceOf(BeltException.OperationFailed.class)
-                .hasMessage("sh ended with status 3: no luck");
+                .hasMessage("sh ended with status 3: no luck")
+                .hasFieldOrPropertyWithValue("code", LinuxProblem.COMMAND_FAILED);
     }
 
     @Test
     void killsWhatTakesTooLong() {
         assertThatThrownBy(() -> Command.of("sleep", "60").within(Duration.ofMillis(100)).run())
                 .isInstanceOf(BeltException.OperationFailed.class)
-                .hasMessageContaining("did not end within");
+                .hasMessageContaining("did not end within")
+                .hasFieldOrPropertyWithValue("code", LinuxProblem.COMMAND_TIMEOUT);
     }
 
     @Test
     void namesAMissingProgram() {
         assertThatThrownBy(() -> Command.of("/nowhere/no-such-program").run())
-                .hasMessage("no-such-program cannot be started");
+                .hasMessage("no-such-program cannot be started")
+                .hasFieldOrPropertyWithValue("code", LinuxProblem.COMMAND_MISSING);
     }
 
     @Test

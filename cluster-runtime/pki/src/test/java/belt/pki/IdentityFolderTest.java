@@ -142,7 +142,8 @@ class IdentityFolderTest {
                 List.of("", "SWMKEY-1-", key.substring(0, 40), "SWMKEY-2-" + key, key + "ab")) {
             assertThatThrownBy(() -> UnlockKey.parse(Secret.of(wrong)))
                     .isInstanceOf(BeltException.InvalidInput.class)
-                    .hasMessage("invalid key string");
+                    .hasMessage("invalid key string")
+                    .hasFieldOrPropertyWithValue("code", PkiProblem.UNLOCK_KEY_MALFORMED);
         }
     }
 

@@ -76,6 +76,8 @@ class SecretPlacesIT {
         fails("file:none", "there is no file " + folder.resolve("none"), "");
         Path open = write("open", "x", "rw-r-----");
         fails("file:open", "others may read file " + open + " (rw-r-----)", "chmod 600 " + open);
+        assertThatThrownBy(() -> fetch("file:open"))
+                .hasFieldOrPropertyWithValue("code", AccountProblem.OPEN_FILE);
         assertThat(SecretSource.parse("token", "file:good").settled(environment).text())
                 .isEqualTo("file:" + folder.resolve("good"));
     }

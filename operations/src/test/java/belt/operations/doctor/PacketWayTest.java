@@ -135,8 +135,11 @@ class PacketWayTest {
 
     @Test
     void eachHopHasItsCauses() {
+        changed.put("answer 2", "silent");
+        assertThat(cause(broken(PORT))).isEqualTo(Cause.TASK_SILENT);
         changed.put("answer 2", "refuses");
         Hop deaf = broken(PORT);
+        assertThat(cause(deaf)).isEqualTo(Cause.TASK_REFUSES);
         assertThat(deaf.where()).isEqualTo("web.2 on node2");
         assertThat(deaf.problem()).extracting(Finding::command).isEqualTo("belt logs web");
         changed.put("entry 2", "missing");

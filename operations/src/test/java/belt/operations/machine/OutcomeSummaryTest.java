@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import belt.core.BeltException;
+import belt.core.CoreProblem;
 import belt.core.Outcome;
 import belt.provision.ssh.connect.SshProblem;
 import java.util.List;
@@ -34,6 +35,7 @@ class OutcomeSummaryTest {
                         () -> OutcomeSummary.require(outcomes, "are not ready"));
 
         assertThat(problem).hasMessage("6 of 7 nodes are not ready");
+        assertThat(problem.code()).isEqualTo(CoreProblem.NODES_FAILED);
         assertThat(problem.nodesByReason())
                 .isEqualTo(
                         Map.of(

@@ -25,7 +25,8 @@ class StateLockTest {
                     .isInstanceOf(BeltException.Conflict.class)
                     .hasMessage(
                             "cluster demo is being changed by 'belt up x.yaml' (process %d, for 1m04s)",
-                            ProcessHandle.current().pid());
+                            ProcessHandle.current().pid())
+                    .hasFieldOrPropertyWithValue("code", StateProblem.LOCKED);
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
 import belt.provision.NodeSpec.ImageArchive;
+import belt.provision.ProvisionProblem;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -49,7 +50,8 @@ class HelloImageTest {
     void refusesAProgramThatNeedsALinker() {
         assertThatThrownBy(() -> HelloImage.write(program(0x3e, 3), folder.resolve("x.tar")))
                 .isInstanceOf(BeltException.InvalidInput.class)
-                .hasMessageEndingWith("is linked dynamically; install busybox-static");
+                .hasMessageEndingWith("is linked dynamically; install busybox-static")
+                .hasFieldOrPropertyWithValue("code", ProvisionProblem.IMAGE_UNREADABLE);
         assertThat(folder.resolve("x.tar")).doesNotExist();
     }
 }

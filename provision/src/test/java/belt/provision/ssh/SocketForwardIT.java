@@ -3,6 +3,7 @@ package belt.provision.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.provision.ssh.connect.SshProblem;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -83,7 +84,8 @@ class SocketForwardIT {
     @Test
     void saysThatNobodyListens() {
         assertThatThrownBy(() -> session.openSocket("/run/no.sock"))
-                .hasMessage("web1: cannot connect to /run/no.sock as root");
+                .hasMessage("web1: cannot connect to /run/no.sock as root")
+                .hasFieldOrPropertyWithValue("code", SshProblem.SOCKET_REFUSED);
     }
 
     @Test

@@ -175,7 +175,8 @@ class SshClientIT {
         var identity = new SshIdentity.KeyFile(key, Secret.of("open sesame"));
         client(identity).connect(sshd.target("root")).close();
         assertThatThrownBy(() -> client(new SshIdentity.KeyFile(key, Secret.of("sesame"))))
-                .hasMessageEndingWith("does not open with the passphrase given");
+                .hasMessageEndingWith("does not open with the passphrase given")
+                .hasFieldOrPropertyWithValue("code", SshProblem.KEY_UNREADABLE);
     }
 
     /// All forms in which ssh-keygen writes a key; some contain their public part only in encrypted form.

@@ -247,7 +247,8 @@ class SshSessionIT {
         Upload upload = Upload.of(new byte[1], "/no/such/folder/file");
 
         assertThatThrownBy(() -> session.upload(upload))
-                .hasMessageStartingWith("web1: cannot write /no/such/folder/file");
+                .hasMessageStartingWith("web1: cannot write /no/such/folder/file")
+                .hasFieldOrPropertyWithValue("code", SshProblem.TRANSFER_FAILED);
     }
 
     @Test

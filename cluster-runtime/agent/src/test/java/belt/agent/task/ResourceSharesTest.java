@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.agent.journal.FileJournal;
+import belt.agent.problem.AgentProblem;
 import belt.agent.testing.FakeExecutor;
 import belt.agent.testing.FakeTimer;
 import belt.agent.testing.Specs;
@@ -55,7 +56,8 @@ class ResourceSharesTest {
         shares.of(task("a"), reserved("gpu", 2));
         assertThatThrownBy(() -> shares.of(task("b"), reserved("gpu", 2)))
                 .isInstanceOf(BeltException.Unreachable.class)
-                .hasMessageContaining("only 1 are free and 2 are needed");
+                .hasMessageContaining("only 1 are free and 2 are needed")
+                .hasFieldOrPropertyWithValue("code", AgentProblem.RESOURCE_TAKEN);
         shares.release(task("a"));
         assertThat(shares.of(task("b"), reserved("gpu", 2)))
                 .isEqualTo(Map.of("gpu", "UUID1,UUID2"));

@@ -3,6 +3,7 @@ package belt.control.allocator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.control.ControlProblem;
 import belt.control.FakeCluster;
 import belt.control.Specs;
 import belt.core.RandomId;
@@ -79,7 +80,8 @@ class PortAllocatorTest {
         assertThatThrownBy(() -> choose(spec("web", ingress(80, 8080))))
                 .hasMessage(
                         "port '8080' is already in use by service 'api' (%s) as an ingress port",
-                        api.id());
+                        api.id())
+                .hasFieldOrPropertyWithValue("code", ControlProblem.PORT_TAKEN);
         assertThatThrownBy(() -> choose(spec("web", host(80, 8080))))
                 .hasMessageContaining("as an ingress port");
         assertThatThrownBy(() -> choose(spec("web", ingress(80, 9090))))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.api.Message;
 import belt.api.Protocol;
+import belt.control.ControlProblem;
 import belt.control.FakeClock;
 import belt.control.FakeLog;
 import belt.control.Specs;
@@ -237,7 +238,8 @@ class TicketTest {
                                 node.meta().version(),
                                 node.spec().withRole(Role.MANAGER)))
                 .isInstanceOf(BeltException.InvalidInput.class)
-                .hasMessageContaining("waits for approval");
+                .hasMessageContaining("waits for approval")
+                .hasFieldOrPropertyWithValue("code", ControlProblem.NODE_PENDING);
         clock.advance(Duration.ofDays(2)); // an operator may take days to respond
         forgetOldTickets();
         assertThat(ask("m1", request)).isInstanceOf(Message.JoinWaiting.class);

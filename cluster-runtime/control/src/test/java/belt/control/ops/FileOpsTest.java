@@ -114,7 +114,8 @@ class FileOpsTest {
 
         assertThatThrownBy(() -> files.create(spec(FileKind.SECRET, "KEY")))
                 .isInstanceOf(BeltException.Conflict.class)
-                .hasMessage("rpc error: code = AlreadyExists desc = secret KEY already exists");
+                .hasMessage("rpc error: code = AlreadyExists desc = secret KEY already exists")
+                .hasFieldOrPropertyWithValue("code", ControlProblem.FILE_NAME_TAKEN);
     }
 
     @Test
@@ -150,7 +151,8 @@ class FileOpsTest {
                 .isInstanceOf(BeltException.InvalidInput.class)
                 .hasMessage(
                         "rpc error: code = InvalidArgument desc = secret 'key' is in use by the"
-                                + " following services: api, web");
+                                + " following services: api, web")
+                .hasFieldOrPropertyWithValue("code", ControlProblem.FILE_IN_USE);
 
         services.remove(web);
         services.remove(api);
@@ -163,7 +165,8 @@ class FileOpsTest {
         String id = files.create(spec(FileKind.CONFIG, "key"));
 
         assertThatThrownBy(() -> services.create(using("web", id, "key")))
-                .hasMessage("rpc error: code = InvalidArgument desc = secret not found: key");
+                .hasMessage("rpc error: code = InvalidArgument desc = secret not found: key")
+                .hasFieldOrPropertyWithValue("code", ControlProblem.FILE_MISSING);
         assertThat(cluster.store.<Boolean>read(view -> view.services().isEmpty())).isTrue();
     }
 

@@ -238,9 +238,11 @@ class NetworkOpsTest {
         networks.create(spec("shop"));
         assertThatThrownBy(() -> networks.create(spec("SHOP")))
                 .isInstanceOf(BeltException.Conflict.class)
-                .hasMessage("network with name SHOP already exists");
+                .hasMessage("network with name SHOP already exists")
+                .hasFieldOrPropertyWithValue("code", ControlProblem.NETWORK_NAME_TAKEN);
         assertThatThrownBy(() -> networks.create(spec("bridge")))
-                .hasMessage("bridge is a pre-defined network and cannot be created");
+                .hasMessage("bridge is a pre-defined network and cannot be created")
+                .hasFieldOrPropertyWithValue("code", ControlProblem.PREDEFINED_NETWORK);
     }
 
     private static ServiceSpec publishing(String name) {
@@ -263,7 +265,8 @@ class NetworkOpsTest {
         assertThatThrownBy(() -> networks.remove(shop.id()))
                 .hasMessage(
                         "rpc error: code = FailedPrecondition desc = network %s is in use by service %s (web)"
-                                .formatted(shop.id(), web));
+                                .formatted(shop.id(), web))
+                .hasFieldOrPropertyWithValue("code", ControlProblem.NETWORK_IN_USE);
         services.remove(web);
         networks.remove(shop.id());
         assertThatThrownBy(() -> services.create(Specs.on(Specs.replicated("web", 1), "shop")))
@@ -286,7 +289,8 @@ class NetworkOpsTest {
         networks.remove(ingress().id());
         assertThatThrownBy(() -> services.create(publishing("web")))
                 .hasMessageEndingWith(
-                        "service needs ingress network, but no ingress network is present");
+                        "service needs ingress network, but no ingress network is present")
+                .hasFieldOrPropertyWithValue("code", ControlProblem.NETWORK_MISSING);
     }
 
     private AttachedContainer container(Network network, String... addresses) {
@@ -333,7 +337,8 @@ class NetworkOpsTest {
                 .isInstanceOf(BeltException.Refused.class)
                 .hasMessage(
                         "Could not attach to network closed: rpc error: code = PermissionDenied desc ="
-                                + " network closed not manually attachable");
+                                + " network closed not manually attachable")
+                .hasFieldOrPropertyWithValue("code", ControlProblem.NOT_ATTACHABLE);
     }
 
     @Test

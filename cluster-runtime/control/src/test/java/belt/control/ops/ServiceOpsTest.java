@@ -56,7 +56,8 @@ class ServiceOpsTest {
 
         assertThatThrownBy(() -> small.create(Specs.replicated("api", 1)))
                 .hasMessageEndingWith(
-                        "the managers' memory holds 100 tasks in all: service api can have 0, not 1");
+                        "the managers' memory holds 100 tasks in all: service api can have 0, not 1")
+                .hasFieldOrPropertyWithValue("code", ControlProblem.TOO_MANY_TASKS);
         assertThatThrownBy(() ->
                         small.update(
                                 web,

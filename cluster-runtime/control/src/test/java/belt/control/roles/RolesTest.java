@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.api.Message;
+import belt.control.ControlProblem;
 import belt.control.FakeCluster;
 import belt.control.Specs;
 import belt.control.ops.NodeOps;
@@ -101,9 +102,11 @@ class RolesTest {
         assertThatThrownBy(() -> nodes.remove(only, true))
                 .hasMessageEndingWith(
                         "is a cluster manager and is a member of the raft cluster. It must be"
-                                + " demoted to worker before removal");
+                                + " demoted to worker before removal")
+                .hasFieldOrPropertyWithValue("code", ControlProblem.STILL_MANAGER);
         assertThatThrownBy(() -> nodes.remove(worker.id(), false))
-                .hasMessageEndingWith("node " + worker.id() + " is not down and can't be removed");
+                .hasMessageEndingWith("node " + worker.id() + " is not down and can't be removed")
+                .hasFieldOrPropertyWithValue("code", ControlProblem.NODE_NOT_DOWN);
         nodes.remove(worker.id(), true);
         List<Node> left = cluster.store.read(view -> List.copyOf(view.nodes()));
         assertThat(left).extracting(Node::id).containsExactly(only);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.core.BeltException;
 import belt.daemon.config.ConfigFile;
 import belt.daemon.config.DaemonConfig;
+import belt.daemon.config.DaemonProblem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,8 @@ class JoinOrderTest {
         Files.writeString(JoinOrder.file(config()), "managers: []\nticket: T\n");
         assertThatThrownBy(() -> JoinOrder.find(config()))
                 .isInstanceOf(BeltException.InvalidInput.class)
-                .hasMessageContaining("names no managers or no ticket");
+                .hasMessageContaining("names no managers or no ticket")
+                .hasFieldOrPropertyWithValue("code", DaemonProblem.CONFIG);
         Files.writeString(JoinOrder.file(config()), "{");
         assertThatThrownBy(() -> JoinOrder.find(config()))
                 .isInstanceOf(BeltException.InvalidInput.class);

@@ -382,7 +382,8 @@ class ApiServerTest {
                             ApiServer.start(
                                     List.of(there), "Docker/0.1.0", Duration.ofSeconds(1), ECHO))
                     .isInstanceOf(BeltException.Conflict.class)
-                    .hasMessage("cannot listen on 127.0.0.1:" + taken.getLocalPort());
+                    .hasMessage("cannot listen on 127.0.0.1:" + taken.getLocalPort())
+                    .hasFieldOrPropertyWithValue("code", HttpProblem.CANNOT_LISTEN);
         }
     }
 }

@@ -60,6 +60,9 @@ class ExecMethodsTest {
     private final List<String> asked = new ArrayList<>();
     private final Map<String, String> answers = new LinkedHashMap<>();
 
+    /// The kind of error with which a method is answered.
+    private final Map<String, String> errors = new LinkedHashMap<>();
+
     /// A provider that declares these capabilities and returns the responses in `answers`.
     private MachineProvider open(String... capabilities) {
         answers.put(
@@ -84,6 +87,10 @@ class ExecMethodsTest {
         if (!method.equals("hello") && !method.equals("open")) {
             asked.add(method + " " + text(request.object("params").members()));
         }
+        String kind = errors.get(method);
+        if (kind != null) {
+            return Map.of("error", Map.of("kind", kind, "message", "not today"));
+        }
         String answer = answers.get(method);
         return answer == null
                 ? Map.of("error", Map.of("kind", "not-supported", "message", "no " + method))
@@ -94,6 +101,22 @@ class ExecMethodsTest {
 
     private static String text(Map<String, ?> json) {
         return Json.compact(json);
+    }
+
+    @Test
+    void aRefusalAndAFailureKeepTheProvidersWords() {
+        try (MachineProvider provider = open("images")) {
+            errors.put("images", "invalid");
+            assertThatThrownBy(provider::images)
+                    .isInstanceOf(BeltException.InvalidInput.class)
+                    .hasMessage("provider x: not today")
+                    .hasFieldOrPropertyWithValue("code", ExecProblem.REFUSED);
+            errors.put("images", "failed");
+            assertThatThrownBy(provider::images)
+                    .isInstanceOf(BeltException.OperationFailed.class)
+                    .hasMessage("provider x: not today")
+                    .hasFieldOrPropertyWithValue("code", ExecProblem.FAILED);
+        }
     }
 
     @Test

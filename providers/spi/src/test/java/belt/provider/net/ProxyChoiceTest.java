@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
+import belt.provider.ProviderProblem;
 import belt.provider.Surroundings;
 import belt.provider.testkit.FakeClock;
 import java.net.URI;
@@ -76,7 +77,8 @@ class ProxyChoiceTest {
             assertThatThrownBy(() -> of("https://a.example", Map.of("HTTPS_PROXY", wrong)))
                     .isInstanceOf(BeltException.InvalidInput.class)
                     .hasMessageContaining("HTTPS_PROXY")
-                    .hasMessageNotContaining("secret");
+                    .hasMessageNotContaining("secret")
+                    .hasFieldOrPropertyWithValue("code", ProviderProblem.PROXY);
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.provision.ssh.connect.SshProblem;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.ssh.key.SshKeyPair;
 import belt.provision.ssh.key.SshPublicKey;
@@ -141,6 +142,7 @@ class KnownHostsTest {
 
         assertThatThrownBy(() -> known().keysOf(WEB1))
                 .isInstanceOf(BeltException.InvalidInput.class)
-                .hasMessageEndingWith("known_hosts:2: not a host key line");
+                .hasMessageEndingWith("known_hosts:2: not a host key line")
+                .hasFieldOrPropertyWithValue("code", SshProblem.KNOWN_HOSTS_UNREADABLE);
     }
 }
