@@ -570,7 +570,11 @@ public final class ClusterNode implements AutoCloseable {
                     replaceIdentity(fresh);
                     LOG.info("the cluster's former root certificate is not trusted any more");
                 }
-                activeRole.reconnect("the cluster has a new CA"); // the greeting says so
+                // the greeting reports the root
+                activeRole.reconnect(
+                        fresh.equals(before)
+                                ? "the leader asks which CA this node trusts"
+                                : "the cluster has a new CA");
             } catch (BeltException.InvalidInput | BeltException.MissingCredentials e) {
                 LOG.warn(
                         "renewing the certificate, the new root has not signed it: {}",
