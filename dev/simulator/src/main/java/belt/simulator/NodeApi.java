@@ -25,7 +25,7 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 
-/// The part of a worker's API by which it joins: the state of the node, and `POST /swarm/join`. TLS is as in beltd.
+/// The part of a worker's API by which it joins: its ping, the state of the node, and `POST /swarm/join`. TLS is as in beltd.
 final class NodeApi {
     /// Joins the node and returns its id.
     @FunctionalInterface
@@ -123,6 +123,9 @@ final class NodeApi {
         if (request.method().equals("GET") && request.target().endsWith("/belt/v1/node")) {
             return response("200 OK", JsonWriter.bytes(this::describe));
         }
+        if (request.target().endsWith("/_ping")) { // belt asks workers if the manager is slow
+            return pong();
+        }
         if (request.target().endsWith("/swarm/join")) {
             try {
                 join(Json.parse(request.body().getBytes(StandardCharsets.UTF_8)));
@@ -150,6 +153,12 @@ final class NodeApi {
                         .getBytes(StandardCharsets.US_ASCII));
         all.write(body);
         return all.toByteArray();
+    }
+
+    private synchronized byte[] pong() {
+        String state = id.isEmpty() ? "inactive" : "active/worker";
+        return ("HTTP/1.1 200 OK\r\nSwarm: " + state + "\r\nContent-Length: 0\r\n\r\n")
+                .getBytes(StandardCharsets.US_ASCII);
     }
 
     private synchronized void describe(JsonWriter out) {

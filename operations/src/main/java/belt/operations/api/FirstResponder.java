@@ -33,6 +33,8 @@ final class FirstResponder<T> {
     private final Set<String> answered = new HashSet<>();
     private @Nullable T best;
     private int running;
+    private String preferred = "";
+    private @Nullable BeltException refusal;
 
     /// @param ping throws Unreachable if a machine does not answer
     /// @param rank of an answer: 0 is suitable, and the lower the better
@@ -44,9 +46,11 @@ final class FirstResponder<T> {
     /// @param machines in the order of preference
     /// @param headStart how long only the first is waited for
     /// @return the first suitable one, else the best that answers; empty if none does
-    /// @throws BeltException for any other error than a machine that does not answer
+    /// @throws BeltException for any other error than a machine that does not answer: at once for the first machine,
+    ///     else if none is suitable
     Optional<T> run(Collection<Machine> machines, Duration headStart) throws InterruptedException {
         Deque<Machine> open = new ArrayDeque<>(machines);
+        preferred = open.isEmpty() ? "" : open.element().name();
         if (!open.isEmpty() && headStart.isPositive()) {
             start(open.remove());
             hear(heard.poll(headStart.toNanos(), TimeUnit.NANOSECONDS));
@@ -59,6 +63,9 @@ final class FirstResponder<T> {
                 break;
             }
             hear(heard.take());
+        }
+        if (refusal != null && (best == null || rank.applyAsInt(best) > 0)) {
+            throw refusal;
         }
         return Optional.ofNullable(best);
     }
@@ -103,7 +110,13 @@ final class FirstResponder<T> {
             }
             case Outcome.Failed<T>(var node, BeltException.Unreachable problem) ->
                     silent.put(node, problem);
-            case Outcome.Failed<T>(_, var problem) -> throw problem;
+            case Outcome.Failed<T>(var node, var problem) -> {
+                if (node.equals(preferred)) {
+                    throw problem;
+                }
+                // one odd machine among many must not hide a manager that answers
+                refusal = refusal == null ? problem : refusal;
+            }
         }
     }
 }

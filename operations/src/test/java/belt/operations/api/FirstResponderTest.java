@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Answers are numbers here, their own ranks.
-class SearchTest {
+class FirstResponderTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private final CountDownLatch over = new CountDownLatch(1);
 
@@ -94,6 +94,34 @@ class SearchTest {
                         rank -> rank);
         assertThatThrownBy(() -> search.run(List.of(machine("a")), Duration.ZERO))
                 .isInstanceOf(BeltException.MissingCredentials.class);
+    }
+
+    @Test
+    void anOddMachineDoesNotHideOneThatIsSlow() throws Exception {
+        var search =
+                new FirstResponder<Integer>(
+                        machine -> {
+                            if (machine.name().equals("a")) {
+                                try {
+                                    over.await();
+                                } catch (InterruptedException e) {
+                                    throw new AssertionError(e);
+                                }
+                                return 0;
+                            }
+                            // the last one is asked only after refusals of the others were heard
+                            if (machine.name().equals("z")) {
+                                over.countDown();
+                            }
+                            throw new BeltException.NotFound(
+                                    CoreProblem.DEADLINE, "page not found");
+                        },
+                        rank -> rank);
+        List<Machine> machines =
+                IntStream.rangeClosed('a', 'z')
+                        .mapToObj(letter -> machine(Character.toString(letter)))
+                        .toList();
+        assertThat(search.run(machines, Duration.ZERO)).contains(0);
     }
 
     @Test
