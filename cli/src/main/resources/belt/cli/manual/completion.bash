@@ -24,7 +24,7 @@ _belt() {
         fi
     done
 
-    local offers=''
+    local offers='' names=''
     arguments=''
     if [[ -n $value ]]; then
         arguments=${value#*=}
@@ -39,14 +39,16 @@ _belt() {
     [[ $arguments != *SERVICE* ]] || offers+=$'\n'$(sh -c "$_belt_names" belt services "$context" 2>/dev/null)
     case $arguments in
     *SELECTOR* | *NODE* | *PATTERN*)
-        offers+=$'\n'$(sh -c "$_belt_names" belt machines "$context" 2>/dev/null || "${COMP_WORDS[0]}" ls -o name 2>/dev/null)
+        names=$(sh -c "$_belt_names" belt machines "$context" 2>/dev/null || "${COMP_WORDS[0]}" ls -o name 2>/dev/null)
         ;;
     *CLUSTER*) offers+=$'\n'$(sh -c "$_belt_names" belt clusters 2>/dev/null || "${COMP_WORDS[0]}" cluster ls -o name 2>/dev/null) ;;
     *PROVIDER* | *DRIVER*) offers+=$'\n'$("${COMP_WORDS[0]}" provider ls -o name 2>/dev/null) ;;
     *TOPIC*) ! _belt_words '' || offers+=$'\n'$entries ;;
     *FILE* | *DIR* | *FOLDER* | *SOURCE* | *TARGET*) compopt -o default ;;
     esac
+    # thousands of names: a loop in bash would take a tenth of a second
     COMPREPLY=()
+    [[ -z $names ]] || mapfile -t COMPREPLY < <(begun=$current LC_ALL=C awk 'substr($0, 1, length(ENVIRON["begun"])) == ENVIRON["begun"]' <<<"$names")
     while IFS= read -r entry; do
         entry=${entry%%:*}
         entry=${entry%%=*}
