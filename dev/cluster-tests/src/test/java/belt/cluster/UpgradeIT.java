@@ -87,6 +87,8 @@ class UpgradeIT {
 
     private void upgradesWhileTheServiceAnswers() throws Exception {
         makeAClusterWithTheReleasedBelt();
+        // as the manual says for slow machines: the released leader waits for no restart
+        operator.belt("docker", "swarm", "update", "--dispatcher-heartbeat", "20s").succeeds();
         List<String> tasks = runningTasks();
         Running client = requests();
 

@@ -32,7 +32,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
 
     /// What belongs to an operation on the old node, and not to its place.
     private static final Set<String> OF_OPERATIONS =
-            Set.of(REPLACED_BY, "belt.upgrading", "belt.evacuated");
+            Set.of(REPLACED_BY, "belt.upgrading", "belt.evacuated", "belt.restarting");
 
     /// The names of the nodes whose place a node has taken.
     ///

@@ -1,9 +1,12 @@
 package belt.operations.power;
 
+import belt.client.ClusterClient;
+import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Outcome;
+import belt.core.RandomId;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
@@ -17,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// Waits until machines that were down have recovered.
@@ -25,6 +29,9 @@ import java.util.stream.Collectors;
 /// @param progress shows how far each machine is
 record RecoveryWaiter(ClusterContext clusterContext, Progress progress) {
     private static final Duration LOOK = Duration.ofSeconds(1);
+
+    /// The node label that makes the leader wait longer for heartbeats.
+    private static final String RESTARTING = "belt.restarting";
 
     /// Provisions machines again, so that their daemons receive what the provider changed (addresses).
     ///
@@ -80,6 +87,38 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress) {
                                 OperateProblem.NOT_READY,
                                 name + " runs again, and its node is not ready yet")));
         return failed;
+    }
+
+    /// As {@link #asMembers}, for nodes whose containers run on while beltd restarts. The leader is told, so that it does not
+    /// replace their tasks if the start is slow.
+    Map<String, BeltException> keepingTasks(List<Machine> machines) throws InterruptedException {
+        String restart = RandomId.next();
+        label(machines, spec -> spec.put(restart, "Labels", RESTARTING));
+        Map<String, BeltException> failed = asMembers(machines);
+        label(machines, spec -> spec.remove("Labels", RESTARTING));
+        return failed;
+    }
+
+    /// The update goes on without the label, which also expires by itself.
+    private void label(List<Machine> machines, UnaryOperator<JsonObject> edit)
+            throws InterruptedException {
+        if (machines.isEmpty()) {
+            return;
+        }
+        Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
+        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
+            ClusterClient client = apis.manager().client();
+            for (NodeSummary node : client.nodes()) {
+                if (names.contains(node.hostname())) {
+                    apis.changes(client).changeNode(node.id(), edit);
+                }
+            }
+        } catch (BeltException e) {
+            clusterContext
+                    .invocation()
+                    .out()
+                    .detail("label " + RESTARTING + " was not changed: " + e.getMessage());
+        }
     }
 
     /// Names of machines that are nodes of the cluster; none if it does not answer.

@@ -36,7 +36,7 @@ public record RollingNodeUpdate(ClusterContext clusterContext, Progress progress
         var others = new ArrayList<Machine>();
         machines.forEach(each -> (members.contains(each.name()) ? nodes : others).add(each));
         Map<String, BeltException> failed = new HashMap<>(back.asNodes(others));
-        failed.putAll(back.asMembers(nodes));
+        failed.putAll(back.keepingTasks(nodes));
         return machines.stream()
                 .map(machine -> outcome(machine, failed.get(machine.name())))
                 .toList();

@@ -36,6 +36,7 @@ final class NodeLiveness {
     private final Store store;
     private final Proposer proposer;
     private final DispatcherSettings settings;
+    private final RestartGrace restarts = new RestartGrace();
     private final Map<NodeId, Long> lastSeen = new HashMap<>();
     private final Map<NodeId, Long> downSince = new HashMap<>();
 
@@ -50,6 +51,11 @@ final class NodeLiveness {
 
     private long lastArrival;
     private long lastCheck;
+
+    /// The longest period that a node may still use, and when it was last specified.
+    private Duration longestPeriod = Duration.ZERO;
+
+    private long longestSpecified;
 
     NodeLiveness(Store store, Proposer proposer, DispatcherSettings settings) {
         this.store = store;
@@ -143,6 +149,7 @@ final class NodeLiveness {
 
     void forget(NodeId id) {
         lastSeen.remove(id);
+        restarts.forget(id);
         awaited.remove(id);
         downSince.remove(id);
         proposedDown.remove(id);
@@ -156,7 +163,8 @@ final class NodeLiveness {
     /// manager itself was stopped does not count: it could hear nobody.
     ///
     /// @return nodes that are down from now on, until they greet again: their streams have to be closed
-    List<NodeId> check(long nowNanos, Duration period) {
+    List<NodeId> check(long nowNanos, Duration specified) {
+        Duration period = inForce(nowNanos, specified);
         if (nowNanos - lastCheck < CHECK_EVERY_NANOS) {
             return List.of();
         }
@@ -179,7 +187,7 @@ final class NodeLiveness {
                                         nowNanos
                                                         - lastSeen.computeIfAbsent(
                                                                 node.id(), _ -> nowNanos)
-                                                > grace)
+                                                > restarts.nanos(node, grace, nowNanos))
                                 .filter(node -> !proposedDown.contains(node.id()))
                                 .filter(node -> !(arriving && awaited.contains(node.id())))
                                 .toList());
@@ -192,11 +200,21 @@ final class NodeLiveness {
                     "node {} ({}) is down: no heartbeat for {}",
                     node.id(),
                     node.description().hostname(),
-                    period.multipliedBy(settings.graceBeats()));
+                    Duration.ofNanos(restarts.nanos(node, grace, nowNanos)));
             down(node.id(), why, nowNanos);
         }
         orphan(nowNanos);
         return silent.stream().map(Node::id).toList();
+    }
+
+    /// Nodes hear of a shorter period only with the answer to their next heartbeat.
+    private Duration inForce(long nowNanos, Duration specified) {
+        long known = longestSpecified + longestPeriod.multipliedBy(settings.graceBeats()).toNanos();
+        if (specified.compareTo(longestPeriod) >= 0 || nowNanos - known > 0) {
+            longestPeriod = specified;
+            longestSpecified = nowNanos;
+        }
+        return longestPeriod;
     }
 
     private void down(NodeId id, String why, long nowNanos) {

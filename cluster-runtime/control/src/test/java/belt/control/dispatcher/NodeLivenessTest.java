@@ -6,12 +6,16 @@ import belt.api.Message;
 import belt.api.Protocol;
 import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.model.Availability;
 import belt.model.Node;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
+import belt.model.NodeSpec;
 import belt.model.NodeState;
+import belt.store.Action;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -127,6 +131,53 @@ class NodeLivenessTest {
         greet(own);
         cluster.log.commitAll();
         assertThat(cluster.node(id).description()).isEqualTo(own);
+    }
+
+    @Test
+    void aNodeThatIsUpgradedMayBeSilentForLonger() {
+        announceRestart();
+        beSilent();
+        assertThat(state()).isEqualTo(NodeState.READY);
+
+        pass(RestartGrace.GRACE, () -> {});
+        assertThat(state()).isEqualTo(NodeState.DOWN);
+    }
+
+    @Test
+    void anAnnouncementThatWasLeftBehindExpires() {
+        announceRestart();
+        pass(RestartGrace.VALID, () -> liveness.seen(id, now));
+
+        beSilent();
+
+        assertThat(state()).isEqualTo(NodeState.DOWN);
+    }
+
+    @Test
+    void aShorterPeriodCountsOnceTheNodesCanKnowIt() {
+        liveness.check(now, PERIOD.multipliedBy(4));
+        beSilent();
+        assertThat(state()).isEqualTo(NodeState.READY);
+
+        pass(Duration.ofMinutes(1), () -> liveness.seen(id, now));
+        beSilent();
+        assertThat(state()).isEqualTo(NodeState.DOWN);
+    }
+
+    private void announceRestart() {
+        Node node = cluster.node(id);
+        var spec =
+                new NodeSpec("", Map.of(RestartGrace.LABEL, "1"), node.role(), Availability.ACTIVE);
+        cluster.log
+                .propose(List.of(new Action.SetNodeSpec(id, spec, node.meta().version())))
+                .join();
+    }
+
+    private void pass(Duration time, Runnable eachSecond) {
+        for (long end = now + time.toNanos(); now < end; now += CHECK) {
+            eachSecond.run();
+            liveness.check(now, PERIOD);
+        }
     }
 
     private void beSilent() {

@@ -1,0 +1,42 @@
+package belt.control.dispatcher;
+
+import belt.model.Node;
+import belt.model.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Gives more time to a node whose beltd is restarted by an upgrade, while its containers run on. A small machine may need
+/// longer than three heartbeats to start beltd. Used only by the dispatcher's thread.
+final class RestartGrace {
+    /// The node label by which belt announces the restart. Its value differs for each one.
+    static final String LABEL = "belt.restarting";
+
+    static final Duration GRACE = Duration.ofMinutes(2);
+
+    /// A label that a killed belt has left behind must not delay the notice of a failure for ever.
+    static final Duration VALID = Duration.ofMinutes(15);
+
+    private record Announced(String value, long atNanos) {}
+
+    private final Map<NodeId, Announced> announced = new HashMap<>();
+
+    /// How long a node may be silent. Called for each node at each check, which is how a label's age is known.
+    long nanos(Node node, long usualNanos, long nowNanos) {
+        String value = node.spec().labels().get(LABEL);
+        if (value == null) {
+            return usualNanos;
+        }
+        Announced first = announced.get(node.id());
+        if (first == null || !first.value().equals(value)) {
+            first = new Announced(value, nowNanos);
+            announced.put(node.id(), first);
+        }
+        boolean valid = nowNanos - first.atNanos() < VALID.toNanos();
+        return valid ? Math.max(usualNanos, GRACE.toNanos()) : usualNanos;
+    }
+
+    void forget(NodeId id) {
+        announced.remove(id);
+    }
+}
