@@ -48,7 +48,11 @@ _belt() {
     esac
     # thousands of names: a loop in bash would take a tenth of a second
     COMPREPLY=()
-    [[ -z $names ]] || mapfile -t COMPREPLY < <(begun=$current LC_ALL=C awk 'substr($0, 1, length(ENVIRON["begun"])) == ENVIRON["begun"]' <<<"$names")
+    if [[ -n $names ]]; then
+        local - IFS=$'\n'
+        set -f
+        COMPREPLY=($(begun=$current LC_ALL=C awk 'substr($0, 1, length(ENVIRON["begun"])) == ENVIRON["begun"]' <<<"$names"))
+    fi
     while IFS= read -r entry; do
         entry=${entry%%:*}
         entry=${entry%%=*}
