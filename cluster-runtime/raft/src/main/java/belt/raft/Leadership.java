@@ -36,6 +36,7 @@ final class Leadership implements StoreMachine.Events {
     private volatile @Nullable Attached attached;
     private volatile @Nullable RaftPeerId leader;
     private volatile boolean ready;
+    private volatile boolean announced;
     private volatile boolean member;
     private volatile boolean joining;
     private volatile @Nullable BeltException failure;
@@ -58,6 +59,15 @@ final class Leadership implements StoreMachine.Events {
 
     boolean leading() {
         return ready && attached != null && !over.get();
+    }
+
+    /// Whether this node was elected, and has not yet come as far as to tell the listener.
+    boolean unready() {
+        Attached now = attached;
+        return now != null
+                && !over.get()
+                && now.division().getInfo().isLeader()
+                && !(ready && announced);
     }
 
     boolean stopped() {
@@ -84,11 +94,13 @@ final class Leadership implements StoreMachine.Events {
 
     @Override
     public void leaderReady() {
+        announced = false;
         ready = true;
         post(() -> {
             store.resetSoft();
             Attached now = attached;
             long term = now == null ? 0 : now.division().getInfo().getCurrentTerm();
+            announced = true;
             LOG.info("manager {} became leader in term {}", settings.member().id(), term);
             listener.becameLeader(term);
         });

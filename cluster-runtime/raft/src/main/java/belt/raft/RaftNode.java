@@ -87,7 +87,15 @@ public final class RaftNode implements Proposer, AutoCloseable {
                         server,
                         leadership::leading,
                         () -> !leadership.stopped() && division.getInfo().getLeaderId() == null,
-                        status::peers);
+                        status::peers,
+                        new StalledLeader(
+                                leadership::unready,
+                                () ->
+                                        new StalledLeader.Position(
+                                                division.getInfo().getCurrentTerm(),
+                                                division.getRaftLog().getLastCommittedIndex(),
+                                                division.getInfo().getLastAppliedIndex()),
+                                () -> calls.transferLeadership(null, Duration.ofSeconds(5))));
     }
 
     /// Starts the Raft server of a manager. Returns once it listens and its log is read; the listener is notified when

@@ -33,6 +33,7 @@ final class StaleConnections implements AutoCloseable {
     private final BooleanSupplier leading;
     private final BooleanSupplier leaderless;
     private final Supplier<Iterable<RaftStatus.Peer>> peers;
+    private final StalledLeader stalled;
     private final Map<NodeId, Deadline> replaced = new HashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread;
@@ -41,11 +42,13 @@ final class StaleConnections implements AutoCloseable {
             RaftServer server,
             BooleanSupplier leading,
             BooleanSupplier leaderless,
-            Supplier<Iterable<RaftStatus.Peer>> peers) {
+            Supplier<Iterable<RaftStatus.Peer>> peers,
+            StalledLeader stalled) {
         this.server = server;
         this.leading = leading;
         this.leaderless = leaderless;
         this.peers = peers;
+        this.stalled = stalled;
         this.thread = Thread.ofVirtual().name("raft-connections").unstarted(this::run);
     }
 
@@ -53,8 +56,9 @@ final class StaleConnections implements AutoCloseable {
             RaftServer server,
             BooleanSupplier leading,
             BooleanSupplier leaderless,
-            Supplier<Iterable<RaftStatus.Peer>> peers) {
-        var watch = new StaleConnections(server, leading, leaderless, peers);
+            Supplier<Iterable<RaftStatus.Peer>> peers,
+            StalledLeader stalled) {
+        var watch = new StaleConnections(server, leading, leaderless, peers, stalled);
         watch.thread.start();
         return watch;
     }
@@ -63,6 +67,7 @@ final class StaleConnections implements AutoCloseable {
         try {
             Deadline election = Deadline.in(PATIENCE);
             while (!closed.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                stalled.check(System.nanoTime());
                 if (!leaderless.getAsBoolean()) {
                     election = Deadline.in(PATIENCE);
                 }

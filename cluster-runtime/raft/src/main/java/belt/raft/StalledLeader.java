@@ -1,0 +1,70 @@
+package belt.raft;
+
+import belt.core.BeltException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Ends the term of a manager that was elected but gets no further. Its heartbeats keep the others from a new election,
+/// and it accepts no change until its first entry is committed and applied. For one thread.
+final class StalledLeader {
+    private static final Logger LOG = LoggerFactory.getLogger(StalledLeader.class);
+
+    /// Longer than a follower needs for its first answer on a busy machine.
+    static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    /// What changes while a new leader makes progress.
+    record Position(long term, long committed, long applied) {}
+
+    private final BooleanSupplier unready;
+    private final Supplier<Position> position;
+    private final Runnable stepDown;
+    private @Nullable Position last;
+    private long sinceNanos;
+
+    /// @param unready whether this manager is elected, and not yet the leader
+    StalledLeader(BooleanSupplier unready, Supplier<Position> position, Runnable stepDown) {
+        this.unready = unready;
+        this.position = position;
+        this.stepDown = stepDown;
+    }
+
+    void check(long nowNanos) {
+        Position now = unready.getAsBoolean() ? position.get() : null;
+        if (now == null || !now.equals(last)) {
+            last = now;
+            sinceNanos = nowNanos;
+        } else if (nowNanos - sinceNanos > PATIENCE.toNanos()) {
+            LOG.warn(
+                    "stepping down: elected, but no progress for {} s at {}",
+                    PATIENCE.toSeconds(),
+                    now);
+            logThreads();
+            last = null;
+            try {
+                stepDown.run();
+            } catch (BeltException e) {
+                LOG.warn("stepping down failed: {}", e.getMessage());
+            }
+        }
+    }
+
+    /// Where the threads wait on which a new leader depends.
+    private static void logThreads() {
+        Thread.getAllStackTraces()
+                .forEach((thread, frames) -> {
+                    if (thread.getName()
+                            .matches(
+                                    "raft-events|.*(StateMachineUpdater|LogAppender|LogWorker).*")) {
+                        LOG.warn(
+                                "{} is at {}",
+                                thread.getName(),
+                                Arrays.stream(frames).limit(12).toList());
+                    }
+                });
+    }
+}
