@@ -1,5 +1,6 @@
 package belt.overlay.names;
 
+import belt.core.Deadline;
 import belt.linux.NetNamespace;
 import belt.model.Network;
 import belt.net.Cidr;
@@ -8,6 +9,7 @@ import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -39,6 +41,7 @@ public final class NameServer implements AutoCloseable {
     private static final int MAX_DATAGRAM_BYTES = 1232; // fits into one packet of any overlay
     private static final int MAX_MESSAGE_BYTES = 65_535;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration RELEASE = Duration.ofSeconds(5);
     private static final int IDLE_MILLIS = 10_000;
 
     private final NameIndex index;
@@ -79,8 +82,23 @@ public final class NameServer implements AutoCloseable {
         sockets.put(network.id(), opened);
     }
 
-    /// Listens on one address of the caller's network namespace.
-    List<Closeable> listen(String network, InetAddress address) throws IOException {
+    /// Listens on one address of the caller's network namespace. A socket that was closed just now keeps its port until
+    /// the thread that read from it has woken up.
+    List<Closeable> listen(String network, InetAddress address)
+            throws IOException, InterruptedException {
+        Deadline deadline = Deadline.in(RELEASE);
+        while (true) {
+            try {
+                return bind(network, address);
+            } catch (BindException e) {
+                if (!deadline.pause(Duration.ofMillis(10))) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private List<Closeable> bind(String network, InetAddress address) throws IOException {
         var datagrams = new DatagramSocket(new InetSocketAddress(address, port));
         var streams = new ServerSocket();
         try {

@@ -49,7 +49,7 @@ class NameServerTest {
     private int port;
 
     @BeforeEach
-    void listen() throws IOException {
+    void listen() throws IOException, InterruptedException {
         outer = new DatagramSocket(0, loopback);
         var server =
                 new NameServer(
@@ -266,5 +266,26 @@ class NameServerTest {
         assertThat(ResolverFile.parse(file))
                 .extracting(InetAddress::getHostAddress)
                 .containsExactly("127.0.0.53", "0:0:0:0:0:0:0:1");
+    }
+
+    /// A network is opened again when its namespace was repaired.
+    @Test
+    void aPortThatWasClosedJustNowIsTakenAgain() throws Exception {
+        var server =
+                new NameServer(
+                        index,
+                        _ -> upstreams,
+                        new Random(1),
+                        port,
+                        new Forwarder(outer.getLocalPort(), Duration.ofSeconds(5)));
+        List<Closeable> sockets = List.copyOf(open.subList(0, 2));
+        for (int i = 0; i < 200; i++) {
+            for (Closeable socket : sockets) {
+                socket.close();
+            }
+            sockets = server.listen(FRONT, loopback);
+        }
+        open.addAll(sockets);
+        assertThat(((DatagramSocket) sockets.getFirst()).getLocalPort()).isEqualTo(port);
     }
 }
