@@ -481,6 +481,27 @@ class MembershipTest {
         assertThat(id(third)).as("it was removed").isNotEqualTo(id);
     }
 
+    @Test
+    void aManagerThatLeftByForceIsTheSameNodeWhenItReturns() throws Exception {
+        DaemonConfig own = config("one");
+        DaemonConfig other = config("three");
+        ClusterNode one = firstManager(own);
+        ClusterNode two = join(one, own.clusterPort(), config("two"), Cluster::managerToken);
+        eventually("the second is a member", () -> known(one, id(two)).manager() != null);
+        ClusterNode three = join(one, own.clusterPort(), other, Cluster::managerToken);
+        NodeId id = id(three);
+        eventually("the third is a member", () -> known(one, id).manager() != null);
+
+        three.leave();
+        stop(three);
+        eventually("it is down", () -> known(one, id).status().state() == NodeState.DOWN);
+        ClusterNode again = join(one, own.clusterPort(), other, Cluster::workerToken);
+
+        assertThat(id(again)).isEqualTo(id);
+        assertThat(known(one, id).manager()).isNull();
+        assertThat(manager(one).store().<Integer>read(view -> view.nodes().size())).isEqualTo(3);
+    }
+
     private static void rotateCa(ClusterNode leader) {
         Cluster cluster = cluster(leader);
         ClusterSpec now = cluster.spec();

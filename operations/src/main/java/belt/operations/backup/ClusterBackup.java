@@ -2,8 +2,10 @@ package belt.operations.backup;
 
 import belt.client.ClusterClient;
 import belt.client.NodeInfo;
+import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.invocation.Risk;
@@ -17,6 +19,8 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Writes backups of a running cluster, and lets a machine continue from one.
 public final class ClusterBackup {
@@ -106,6 +110,7 @@ public final class ClusterBackup {
             byte[] state = backup.state(new BackupPassphrase(context.invocation()).of(backup));
             new ManagerRules(context).add(List.of(machine));
             String id = apis.changes(client).restore(state);
+            takeOverRecords(apis.changes(client), id);
             if (client.cluster().flag("Spec", "EncryptionConfig", "AutoLockManagers")) {
                 context.invocation()
                         .out()
@@ -115,6 +120,22 @@ public final class ClusterBackup {
                                         + " restarts, with belt docker swarm unlock-key");
             }
             return id;
+        }
+    }
+
+    /// A backup may have a node of the same name as the one that continues it, which gets that one's labels.
+    private static void takeOverRecords(ApiChanges changes, String id) throws InterruptedException {
+        List<NodeSummary> nodes = changes.client().nodes();
+        Set<String> own =
+                nodes.stream()
+                        .filter(node -> node.id().equals(id))
+                        .map(NodeSummary::hostname)
+                        .collect(Collectors.toSet());
+        for (NodeSummary former : nodes) {
+            if (own.contains(former.hostname()) && !former.id().equals(id) && !former.ready()) {
+                changes.changeNode(id, spec -> spec.put(former.spec().textMap("Labels"), "Labels"));
+                changes.removeNode(former.id(), true);
+            }
         }
     }
 }

@@ -40,6 +40,16 @@ final class NodeNames {
             String hint =
                     Nearest.hint(name, client.nodes().stream().map(NodeSummary::hostname).toList());
             throw (hint.isEmpty() ? e : e.withDetail(hint)).withRemedy("belt node ls");
+        } catch (BeltException.InvalidInput e) {
+            List<String> same =
+                    client.nodes().stream()
+                            .filter(node -> node.hostname().equalsIgnoreCase(name))
+                            .map(node -> node.id() + " is " + node.state())
+                            .toList();
+            throw same.size() < 2
+                    ? e
+                    : e.withDetail("name it by its id: " + String.join(", ", same))
+                            .withRemedy("belt node ls");
         }
     }
 }

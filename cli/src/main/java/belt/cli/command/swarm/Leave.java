@@ -9,6 +9,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.NodeInfo;
+import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.api.Apis;
@@ -16,6 +17,7 @@ import belt.operations.api.NodeSelection;
 import belt.operations.invocation.Risk;
 import belt.operations.invocation.Risks;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.power.UpgradeProblem;
 import belt.operations.state.ClusterState;
 import belt.provider.Machine;
 import java.util.List;
@@ -103,6 +105,11 @@ final class Leave implements Command {
         NodeInfo node = client.node();
         if (!node.member()) {
             return "This node is not part of a swarm.";
+        }
+        if (node.manager() && !call.has(force)) {
+            throw new BeltException.Refused(UpgradeProblem.QUORUM, machine.name() + " is a manager")
+                    .withDetail("demote it first; the last manager leaves only with --force")
+                    .withRemedy("belt node demote " + machine.name());
         }
         apis.changes(client).leave(call.has(force));
         return "Node left the swarm.";

@@ -5,6 +5,7 @@ import belt.api.Protocol;
 import belt.control.ca.CaLoader;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.core.RandomId;
 import belt.core.Secret;
 import belt.model.Cluster;
@@ -20,6 +21,7 @@ import belt.store.Action;
 import belt.store.Proposer;
 import belt.store.Store;
 import belt.store.TxResult;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +34,7 @@ import org.slf4j.LoggerFactory;
 /// root.
 public final class CaServer {
     private static final Logger LOG = LoggerFactory.getLogger(CaServer.class);
+    private static final Duration DEMOTION = Duration.ofSeconds(10);
     private static final String NEEDS_TOKEN =
             "A valid join token is necessary to join this cluster";
 
@@ -109,6 +112,13 @@ public final class CaServer {
     private CompletableFuture<Message> letIn(
             Cluster cluster, Role role, Message.JoinRequest request) {
         Optional<Node> former = findFormer(cluster, request);
+        if (former.isPresent() && !isWorker(former.get())) {
+            return demote(former.get())
+                    ? letIn(cluster, role, request)
+                    : done(
+                            new Message.Refusal(
+                                    "busy", "its former membership as a manager is being removed"));
+        }
         NodeId id = former.map(Node::id).orElseGet(() -> new NodeId(RandomId.next()));
         IssuedCertificate issued;
         try {
@@ -156,7 +166,7 @@ public final class CaServer {
                         });
     }
 
-    /// The record of a worker that left and returns: it keeps its id and labels. A node that is still a member is
+    /// The record of a node that left and returns: it keeps its id and labels. A node that is still a member is
     /// another machine with a copy of its files, which joins as a new node.
     private Optional<Node> findFormer(Cluster cluster, Message.JoinRequest request) {
         if (request.former().isEmpty()) {
@@ -168,8 +178,36 @@ public final class CaServer {
                         certificateSigner.trustedRoots(cluster))
                 .filter(member -> member.clusterId().equals(cluster.id().value()))
                 .flatMap(member -> store.read(view -> view.node(new NodeId(member.nodeId()))))
-                .filter(node -> node.role() == Role.WORKER && node.manager() == null)
-                .filter(node -> node.status().state() == NodeState.DOWN);
+                .filter(node -> node.status().state() != NodeState.READY);
+    }
+
+    private static boolean isWorker(Node node) {
+        return node.role() == Role.WORKER && node.manager() == null;
+    }
+
+    /// A manager that left by force is still in the Raft group, and has lost its log. It has to be out before it returns.
+    ///
+    /// @return whether it is
+    private boolean demote(Node former) {
+        LOG.info("demoting node {}: it has left, and joins again", former.id());
+        proposer.propose(
+                List.of(
+                        new Action.SetNodeSpec(
+                                former.id(),
+                                former.spec().withRole(Role.WORKER),
+                                former.meta().version())));
+        try {
+            return Deadline.in(DEMOTION)
+                    .await(
+                            Duration.ofMillis(50),
+                            () ->
+                                    store.read(view -> view.node(former.id()))
+                                            .map(CaServer::isWorker)
+                                            .orElse(true));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     /// Signs a member's new key, with its desired role.
