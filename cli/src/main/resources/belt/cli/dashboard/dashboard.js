@@ -28,7 +28,7 @@ function showSummary() {
   const running = board.services.reduce((sum, each) => sum + each.running, 0);
   const desired = board.services.reduce((sum, each) => sum + each.desired, 0);
   byId('facts').replaceChildren(
-    make('li', '', `leader ${leader ? leader.name : 'none'} of ${count(managers.length, 'manager')}`),
+    make('li', '', `leader ${board.outage ? 'unknown' : leader ? leader.name : 'none'} of ${count(managers.length, 'manager')}`),
     make('li', down ? 'bad' : '', count(board.nodes.length, 'node') + (down ? `, ${down} down` : '')),
     make('li', running < desired ? 'notice' : '', `${running.toLocaleString('en')} of ${count(desired, 'task')} running`));
 }
@@ -205,7 +205,7 @@ function showServices() {
     bar.setAttribute('aria-label', `tasks of ${service.name}`);
     tasks.append(bar, `${done.toLocaleString('en')} of ${all.toLocaleString('en')}`);
     const error = make('td', 'dim', service.trouble ? `${time(service.troubleAt)} ${service.trouble}` : '');
-    row.append(name, tasks, make('td', '', service.update === 'completed' ? '' : service.update), error);
+    row.append(name, tasks, make('td', '', service.updateText), error);
     return row;
   });
   if (!rows.length) {
@@ -248,9 +248,9 @@ function showPaths() {
   const closed = new Map(paths.closed.map(([from, to, state]) => [`${from}\n${to}`, state]));
   const broken = new Set(paths.closed.flatMap(([from, to]) => [from, to]));
   const nodes = paths.nodes.length <= 12 ? paths.nodes : paths.nodes.filter(each => broken.has(each)).slice(0, 12);
-  const said = make('p', closed.size ? 'bad' : 'good', closed.size
+  const said = make('p', closed.size ? 'bad' : paths.nodes.length < board.nodes.length ? '' : 'good', closed.size
     ? `✗ ${count(closed.size, 'path')} of ${paths.probed} broken`
-    : `✓ ${count(paths.nodes.length, 'node')} examined: every path is open.`);
+    : `Every path between ${count(paths.nodes.length, 'node')} of ${board.nodes.length} is open.`);
   const table = make('table');
   const head = make('tr');
   head.append(make('td', 'dim', 'from \\ to'), ...nodes.map(each => make('th', '', each)));

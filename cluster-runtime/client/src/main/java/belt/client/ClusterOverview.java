@@ -60,6 +60,7 @@ public record ClusterOverview(List<Node> nodes, List<Service> services, List<Sam
     /// A service.
     ///
     /// @param mode `replicated`, `global`, `replicated-job`, `global-job`
+    /// @param updated during an update, how many tasks run with the new spec
     /// @param update the state of its last update: `updating`, `paused`, …; empty if there was none
     /// @param trouble the latest error of a task; null if there is none
     public record Service(
@@ -69,12 +70,25 @@ public record ClusterOverview(List<Node> nodes, List<Service> services, List<Sam
             long running,
             long desired,
             long completed,
+            long updated,
             String update,
             String updateMessage,
             @Nullable Trouble trouble) {
         /// Whether tasks are missing. A job's tasks are supposed to end.
         public boolean incomplete() {
             return running < desired && !mode.endsWith("-job");
+        }
+
+        /// Its update in two words: `updating 2/4`; empty once it has succeeded.
+        public String updateText() {
+            return switch (update) {
+                case "completed" -> "";
+                case "updating" -> "updating " + updated + "/" + desired;
+                case "rollback_started" -> "rollback " + updated + "/" + desired;
+                case "rollback_completed" -> "rolled back";
+                case "rollback_paused" -> "paused";
+                default -> update;
+            };
         }
 
         private static Service of(JsonObject service) {
@@ -85,6 +99,7 @@ public record ClusterOverview(List<Node> nodes, List<Service> services, List<Sam
                     service.number("Running"),
                     service.number("Desired"),
                     service.number("Completed"),
+                    service.number("Updated"),
                     service.text("Update"),
                     service.text("UpdateMessage"),
                     service.has("Trouble") ? Trouble.of(service.object("Trouble")) : null);

@@ -17,6 +17,7 @@ import java.util.List;
 /// @param overlaps the cluster's subnets that the node also reaches by another way
 /// @param differences what others changed in the kernel, and what the kernel refuses
 /// @param disks of beltd and of the engine; empty if the node is too old to say
+/// @param engineProblem why the engine counts as dead; empty if it does not
 public record NetworkFacts(
         String nodeId,
         String dataPath,
@@ -29,7 +30,8 @@ public record NetworkFacts(
         List<Address> addresses,
         List<Overlap> overlaps,
         List<Difference> differences,
-        List<Disk> disks) {
+        List<Disk> disks,
+        String engineProblem) {
     /// The file system of a folder that the node writes to.
     public record Disk(String folder, long freeBytes) {}
 
@@ -91,6 +93,7 @@ public record NetworkFacts(
                 facts.objects("Differences").stream().map(Difference::of).toList(),
                 facts.objects("Disks").stream()
                         .map(each -> new Disk(each.text("Folder"), each.number("FreeBytes")))
-                        .toList());
+                        .toList(),
+                facts.text("EngineProblem"));
     }
 }

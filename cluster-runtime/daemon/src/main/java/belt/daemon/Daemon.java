@@ -202,7 +202,14 @@ final class Daemon implements AutoCloseable {
                         config.tlsDir().resolve("server.pem"));
         return DockerApi.of(
                 engine,
-                new DaemonNode(addresses, node, clock, diagnosis, metrics, config.stateDir()),
+                new DaemonNode(
+                        addresses,
+                        node,
+                        clock,
+                        diagnosis,
+                        metrics,
+                        config.stateDir(),
+                        () -> runtime.description().engine()),
                 new DaemonLogs(node),
                 new LeaderForwarder(new ForwardingTls(config, identity), ELECTION),
                 own,

@@ -8,7 +8,9 @@ public enum SwarmProblem implements ProblemCode {
     NOBODY_ANSWERS(
             "swarm.nobody-answers",
             "Look at the machines with belt ls, start them with belt start"),
-    NO_MANAGER("swarm.no-manager", "Make a cluster with belt init NODE"),
+    NO_MANAGER(
+            "swarm.no-manager",
+            "Start the managers with belt start NODE; only if there never was one, belt init NODE"),
     OTHER_CLUSTER(
             "swarm.other-cluster", "Let the node leave its cluster first: belt swarm leave NODE"),
     DOCKER_CLI("swarm.docker-cli", "Install the docker CLI, here or on the node"),

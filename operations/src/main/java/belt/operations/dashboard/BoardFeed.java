@@ -20,6 +20,8 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,7 @@ public final class BoardFeed implements AutoCloseable {
     private final InstantSource clock;
     private final List<Thread> threads = new ArrayList<>();
 
+    private final CountDownLatch examinedOnce = new CountDownLatch(1);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Deque<Event> events = new ArrayDeque<>();
@@ -121,6 +124,12 @@ public final class BoardFeed implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    /// What is known once the paths have been probed, for those who look only once.
+    public Board examinedBoard() throws InterruptedException {
+        var _ = examinedOnce.await(BETWEEN_EXAMINATIONS.toSeconds(), TimeUnit.SECONDS);
+        return board();
     }
 
     /// Waits until there is something new.
@@ -201,10 +210,13 @@ public final class BoardFeed implements AutoCloseable {
                 try {
                     Diagnosis now = new Examination(clusterContext, apis).run(machines);
                     change(() -> diagnosis = now);
+                } catch (BeltException.Unreachable _) {
+                    change(() -> diagnosis = null); // what was found before may be over
                 } catch (BeltException _) {
-                    // nobody answers, or somebody else examines them now
+                    // somebody else examines them now
                 }
             }
+            examinedOnce.countDown();
         } while (Deadline.in(BETWEEN_EXAMINATIONS).pause(BETWEEN_EXAMINATIONS));
     }
 

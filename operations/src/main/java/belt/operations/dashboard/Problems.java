@@ -26,9 +26,7 @@ record Problems(Board board) {
     List<Problem> all() {
         var all = new ArrayList<Problem>();
         if (!board.outage().isEmpty()) {
-            all.add(
-                    new Problem(
-                            true, "the managers do not answer", board.outage(), "belt node ls"));
+            all.add(new Problem(true, "the managers do not answer", board.outage(), "belt doctor"));
         }
         managers(all);
         nodes(all);

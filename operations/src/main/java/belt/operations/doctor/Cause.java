@@ -5,7 +5,7 @@ import belt.core.ProblemCode;
 /// Why containers on different nodes cannot reach each other, in the order in which causes are looked for: one that
 /// stands further up explains what it makes fail further down.
 public enum Cause implements ProblemCode {
-    NODE_SILENT("node-silent", "the node's API does not answer", "belt ls"),
+    NODE_SILENT("node-silent", "the node's API does not answer", "belt logs --unit beltd NODE"),
     NODE_LOCKED(
             "node-locked",
             "the manager waits for its unlock key",
@@ -78,7 +78,12 @@ public enum Cause implements ProblemCode {
             "belt docker network create --driver overlay --subnet RANGE NAME"),
     CLOCK_OFF("clock-off", "the clock is wrong", "belt ssh NODE sudo timedatectl set-ntp true"),
     DISK_FULL("disk-full", "the disk is full", "belt ssh NODE df -h"),
+    ENGINE_SILENT("engine-silent", "the container engine does not answer", "belt restart NODE"),
     RAFT_PORT_CLOSED("raft-port-closed", "the manager does not hear the leader", Cause.FIREWALL),
+    MANAGER_GONE(
+            "manager-gone",
+            "the manager still counts for the quorum, but is gone",
+            "belt node demote NODE"),
     NO_QUORUM(
             "no-quorum",
             "the managers have no leader, so the cluster accepts no changes",

@@ -3,6 +3,7 @@ package belt.operations.doctor;
 import belt.client.ClusterClient;
 import belt.client.NetworkFacts;
 import belt.client.NodeInfo;
+import belt.client.NodeSummary;
 import belt.client.PathProbe;
 import belt.client.PathReport;
 import belt.client.PathReport.Heard;
@@ -21,10 +22,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -104,6 +107,9 @@ public final class Examination {
                         new ExaminedNode(each.number(), name, each.facts(), each.ahead(), report));
             }
         }
+        if (leaderless.isEmpty() && !managers.isEmpty()) {
+            unexamined.addAll(goneManagers(managers, machines, unexamined));
+        }
         boolean firewall = clusterContext.provider().can(Capability.FIREWALL);
         var managerCauses =
                 new ManagerCauses(
@@ -118,6 +124,34 @@ public final class Examination {
                                 .max()
                                 .orElse(0));
         return Diagnosis.of(nodes, unexamined, managerCauses, firewall);
+    }
+
+    /// Members of the Raft group that the leader does not reach, and that no machine answers for.
+    private List<Finding> goneManagers(
+            List<Known> managers, List<Machine> examined, List<Finding> known) {
+        if (managers.getFirst().info().managers().size() <= managers.size()) {
+            return List.of();
+        }
+        Set<String> explained = new HashSet<>();
+        clusterContext.cluster().inventory().machines().forEach(each -> explained.add(each.name()));
+        examined.forEach(each -> explained.remove(each.name()));
+        known.forEach(each -> explained.addAll(each.nodes()));
+        managers.forEach(each -> explained.add(each.machine().name()));
+        try {
+            return apis.of(managers.getFirst().machine()).nodes().stream()
+                    .filter(node ->
+                            node.standing() instanceof NodeSummary.Standing(_, var reach)
+                                    && reach.equals("unreachable"))
+                    .filter(node -> !explained.contains(node.hostname()))
+                    .map(node ->
+                            Finding.of(
+                                    Cause.MANAGER_GONE,
+                                    List.of(node.hostname()),
+                                    "the leader does not reach manager " + node.id()))
+                    .toList();
+        } catch (BeltException _) {
+            return List.of(); // the leader was lost just now: the next examination says so
+        }
     }
 
     private boolean isLeaderless(Known manager) {

@@ -153,6 +153,13 @@ record NodeCauses(List<ExaminedNode> nodes) {
                                             overlap.route())));
         }
         clock(node).ifPresent(all::add);
+        if (!node.facts().engineProblem().isEmpty()) {
+            all.add(
+                    Finding.of(
+                            Cause.ENGINE_SILENT,
+                            List.of(node.name()),
+                            node.name() + ": " + node.facts().engineProblem()));
+        }
         node.facts().disks().stream()
                 .filter(disk -> disk.freeBytes() < DISK_FLOOR_BYTES)
                 .map(disk ->

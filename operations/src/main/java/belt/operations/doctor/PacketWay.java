@@ -138,7 +138,15 @@ record PacketWay(
                         .findFirst();
         if (shared.isEmpty()) {
             String what =
-                    "no container on " + from + " shares a network with " + question.service();
+                    question.networks().isEmpty()
+                            ? "no container on "
+                                    + from
+                                    + " shares a network with "
+                                    + question.service()
+                            : "the client on "
+                                    + from
+                                    + " is on none of the networks of "
+                                    + question.service();
             return List.of(new Hop(from, what, finding(Cause.NO_SHARED_NETWORK, from, what)));
         }
         OnNetwork network = shared.get();

@@ -1,7 +1,6 @@
 package belt.operations.history;
 
 import belt.client.JsonObject;
-import belt.operations.operation.ClusterOperation;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -12,7 +11,7 @@ import java.util.function.UnaryOperator;
 /// @param prefix how their names begin
 record SpecMarks(String prefix) {
     static final SpecMarks NODE = new SpecMarks("belt.");
-    static final SpecMarks CLUSTER = new SpecMarks(ClusterOperation.LABEL);
+    static final SpecMarks CLUSTER = new SpecMarks("belt.");
 
     /// A spec without them.
     JsonObject without(JsonObject spec) {

@@ -28,6 +28,7 @@ final class Redaction {
                     Pattern.compile("([?&]p=)[^&\\s\"']+"),
                     Pattern.compile(
                             "(?i)(--[a-z-]{0,40}(?:password|passphrase|secret|token) )\\S+"),
+                    Pattern.compile("((?:^| )-p)(?![\\d=])[^\\s\"']+"), // as mysql takes it
                     Pattern.compile("( (?:-u|--user) [^\\s:]+:)\\S+"),
                     Pattern.compile("(?i)(authorization: (?:basic|bearer) )\\S+"));
 

@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -64,16 +63,14 @@ public final class SupportBundle {
                 machines.stream()
                         .map(each -> new Fanout.Job<>(each.name(), () -> node(each)))
                         .toList();
-        var answering = new ArrayList<Machine>();
+
         for (Outcome<Machine> outcome :
                 new Fanout(clusterContext.invocation().limits().parallel()).run(jobs)) {
-            switch (outcome) {
-                case Outcome.Done<Machine>(_, var machine) -> answering.add(machine);
-                case Outcome.Failed<Machine>(var node, var problem) ->
-                        add("nodes/" + node + "/silent.txt", problem.getMessage() + "\n");
+            if (outcome instanceof Outcome.Failed<Machine>(var node, var problem)) {
+                add("nodes/" + node + "/silent.txt", problem.getMessage() + "\n");
             }
         }
-        files.put("doctor.txt", doctor(answering));
+        files.put("doctor.txt", doctor(machines));
     }
 
     private void cluster() throws InterruptedException {

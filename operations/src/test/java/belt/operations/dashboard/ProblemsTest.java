@@ -21,7 +21,7 @@ class ProblemsTest {
     }
 
     private static Service web(long running, String update, @Nullable Trouble trouble) {
-        return new Service("web", "replicated", "x", running, 3, 0, update, "", trouble);
+        return new Service("web", "replicated", "x", running, 3, 0, 0, update, "", trouble);
     }
 
     private static List<String> of(List<Node> nodes, Service... services) {

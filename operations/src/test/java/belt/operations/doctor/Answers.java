@@ -31,6 +31,7 @@ final class Answers {
         boolean hearsDatagrams = true;
         boolean reachesManager = true;
         long freeBytes = 1L << 30;
+        String engineProblem = "";
         Usage connections = new Usage(100, 262_144, 0);
         Usage neighbours = new Usage(10, 1024, 0);
         Duration ahead = Duration.ofMillis(20);
@@ -59,7 +60,8 @@ final class Answers {
                             addresses,
                             overlaps,
                             differences,
-                            List.of(new NetworkFacts.Disk("/var/lib/belt", freeBytes)));
+                            List.of(new NetworkFacts.Disk("/var/lib/belt", freeBytes)),
+                            engineProblem);
             var managers = List.of(new Manager("id1", "10.77.1.1:2377", reachesManager));
             var report = new PathReport(tunnel, error, hearsDatagrams, heard, managers);
             return new ExaminedNode(number, "node" + number, facts, ahead, report);

@@ -68,6 +68,11 @@ class DiagnosisTest {
                             "node3 ↔ node1, node2, node4: WireGuard on 51820/udp has no answer",
                             answers -> answers.noWireGuardOf(3)),
                     new Case(
+                            "the engine hangs",
+                            Cause.ENGINE_SILENT,
+                            "node3: no answer for 15s",
+                            answers -> answers.node(3).engineProblem = "no answer for 15s"),
+                    new Case(
                             "a full disk",
                             Cause.DISK_FULL,
                             "node3 has 1 MiB free for /var/lib/belt",

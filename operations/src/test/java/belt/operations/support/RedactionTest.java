@@ -56,4 +56,10 @@ class RedactionTest {
                 .doesNotContain(PLANTED)
                 .contains("MODE=", "PLAIN", "--port=80", "shop");
     }
+
+    @Test
+    void aPasswordMayStickToItsOption() {
+        assertThat(Redaction.document(List.of("mysql", "-phunter2", "-p8080:80")))
+                .isEqualTo(List.of("mysql", "-p[REDACTED]", "-p8080:80"));
+    }
 }

@@ -69,6 +69,8 @@ final class BoardJson {
         data.put("completed", service.completed());
         data.put("incomplete", service.incomplete());
         data.put("update", service.update());
+        data.put("updated", service.updated());
+        data.put("updateText", service.updateText());
         Trouble trouble = service.trouble();
         if (trouble != null) {
             String where = trouble.node().isEmpty() ? "" : " on " + trouble.node();

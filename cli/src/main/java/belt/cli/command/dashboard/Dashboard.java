@@ -56,7 +56,7 @@ final class Dashboard implements Command {
         boolean colours = Call.style(call.values(), call.io()).outColours();
         if (!call.io().terminals().out() || call.out().structured()) {
             try (BoardFeed feed = BoardFeed.start(call.invocation())) {
-                print(call, feed.board());
+                print(call, feed.examinedBoard());
             }
             return Exit.DONE;
         }

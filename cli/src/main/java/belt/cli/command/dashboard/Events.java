@@ -10,12 +10,14 @@ import belt.cli.output.View;
 import belt.client.EventStream;
 import belt.client.EventStream.Event;
 import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.core.Durations;
 import belt.operations.api.Apis;
 import belt.operations.dashboard.EventFeed;
 import belt.operations.dashboard.EventText;
 import belt.operations.invocation.RequestProblem;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,6 +30,10 @@ import org.jspecify.annotations.Nullable;
 final class Events implements Command {
     private static final List<String> TYPES =
             List.of("node", "service", "task", "network", "secret", "config");
+
+    private static final List<String> ENGINE_TYPES =
+            List.of("container", "image", "volume", "plugin", "daemon", "builder");
+    private static final Duration RETRY = Duration.ofSeconds(2);
 
     private final Opt<Boolean> follow =
             Opt.flag("-f, --follow").help("the usual way; accepted for scripts");
@@ -68,15 +74,36 @@ final class Events implements Command {
                         .warn(
                                 feed.manager()
                                         + " was lost: events of the last seconds may be missing");
-                feed = new EventFeed(apis);
+                feed = reconnected(apis, span);
             }
         }
         return Exit.DONE;
     }
 
+    /// Waits for a manager, unless the events were asked for up to a time.
+    private static EventFeed reconnected(Apis apis, EventStream.Span span)
+            throws InterruptedException {
+        while (true) {
+            try {
+                return new EventFeed(apis);
+            } catch (BeltException.Unreachable e) {
+                if (span.until() != null) {
+                    throw e;
+                }
+                Deadline.in(RETRY).pause(RETRY);
+            }
+        }
+    }
+
     private static String pair(String text) {
         if (text.indexOf('=') < 1) {
             throw new IllegalArgumentException(text);
+        }
+        String type = text.replaceFirst("^type=", "");
+        if (!type.equals(text) && !TYPES.contains(type) && !ENGINE_TYPES.contains(type)) {
+            throw new BeltException.InvalidInput(
+                            RequestProblem.BAD_VALUE, "there are no events of type '" + type + "'")
+                    .withDetail("the cluster's types are " + String.join(", ", TYPES));
         }
         return text;
     }

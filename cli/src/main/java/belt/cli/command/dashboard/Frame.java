@@ -120,7 +120,7 @@ record Frame(
         Duration age = Duration.between(board.at(), now);
         boolean old = !board.outage().isEmpty();
         return line().add(board.cluster(), Tint.BOLD)
-                .add("  leader " + leader + " of " + managers.size())
+                .add("  leader " + (old ? "unknown" : leader) + " of " + managers.size())
                 .add("  nodes " + overview.nodes().size())
                 .add(down == 0 ? "" : " (" + down + " down)", Tint.BAD)
                 .add("  tasks ")
@@ -315,7 +315,7 @@ record Frame(
                 .add("░".repeat(BAR - filled), tint)
                 .add(" ")
                 .cell(done + "/" + all, 11, tint)
-                .cell(service.update().equals("completed") ? "" : service.update(), 10, Tint.NOTICE)
+                .cell(service.updateText(), 14, Tint.NOTICE)
                 .add(service.image(), Tint.DIM)
                 .toString();
     }

@@ -35,9 +35,9 @@ final class Manage implements Command {
                     .orElse("tcp://127.0.0.1:3375")
                     .help("where docker finds it: tcp://IP:PORT or unix://PATH");
     private final Opt<Strategy> strategy =
-            Opt.of("--strategy", "NAME", text -> choice(Strategy.values(), text))
+            Opt.of("--strategy", "spread|binpack|random", text -> choice(Strategy.values(), text))
                     .orElse(Strategy.SPREAD)
-                    .help("which node gets a container: spread, binpack or random");
+                    .help("which node gets a container");
     private final Opt<List<String>> filters =
             Opt.commaList("-f, --filter", "NAME").help("only these: " + names(Filter.values()));
     private final Opt<Map<String, String>> clusterOptions =

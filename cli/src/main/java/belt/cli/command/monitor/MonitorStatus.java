@@ -29,9 +29,9 @@ final class MonitorStatus implements Command {
         try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
             var services = new MonitorStack(clusterContext, apis.manager().client()).services();
             call.out().list(view(), services);
-            return services.stream().allMatch(each -> each.missing() == 0)
-                    ? Exit.DONE
-                    : Exit.FAILED;
+            var missing = services.stream().filter(each -> each.missing() > 0).findFirst();
+            missing.ifPresent(each -> call.out().next("belt why " + each.name()));
+            return missing.isEmpty() ? Exit.DONE : Exit.FAILED;
         }
     }
 
@@ -45,6 +45,7 @@ final class MonitorStatus implements Command {
                 .column("STATE", MonitorStatus::state)
                 .tinted(each -> each.missing() == 0 ? Tint.GOOD : Tint.BAD)
                 .column("IMAGE", ServiceSummary::image)
-                .data(each -> Map.of("name", each.name(), "state", state(each)));
+                .data(each ->
+                        Map.of("name", each.name(), "state", state(each), "image", each.image()));
     }
 }

@@ -33,7 +33,8 @@ final class NodeLs implements Command {
         try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
             Apis.Reached manager = apis.manager();
             List<NodeSummary> nodes = manager.client().nodes();
-            var view = NodeTable.view(manager.client().node().id());
+            boolean csv = call.get(Globals.OUTPUT).equals("csv"); // its ids have no mark
+            var view = NodeTable.view(csv ? "" : manager.client().node().id());
             call.find(format)
                     .ifPresentOrElse(
                             text -> call.out().docker(view, nodes, text),

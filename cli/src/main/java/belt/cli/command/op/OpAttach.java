@@ -6,6 +6,7 @@ import belt.cli.command.CommandRunner;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Spec;
+import belt.cli.output.Result;
 import belt.cli.term.Interrupts;
 import belt.core.BeltException;
 import belt.core.Deadline;
@@ -55,6 +56,7 @@ record OpAttach(CommandRunner runner) implements Command {
             operation = records.require(call.argument(0), now(call));
             if (operation.seen() == null) {
                 followManagers(call, apis, operation);
+                call.out().result(Result.of("operation", operation.id(), State.DONE.word()));
                 return Exit.DONE;
             }
             if (operation.state().active()) {
@@ -71,7 +73,11 @@ record OpAttach(CommandRunner runner) implements Command {
                                             operation.progress()))
                     .withRemedy(operation.command());
         }
-        return operation.state() == State.INTERRUPTED ? goOn(call, operation) : Exit.DONE;
+        if (operation.state() == State.INTERRUPTED) {
+            return goOn(call, operation);
+        }
+        call.out().result(Result.of("operation", operation.id(), operation.state().word()));
+        return Exit.DONE;
     }
 
     /// @return as it was when nobody worked on it any more
@@ -120,18 +126,31 @@ record OpAttach(CommandRunner runner) implements Command {
                 new CaRotation(call.invocation(), apis).await(progress);
             } else {
                 String service = operation.id().substring(operation.id().indexOf('/') + 1);
+                boolean forwards = !isRollback(apis, service);
                 new Convergence(call.invocation(), apis).await(List.of(service), progress, false);
+                if (forwards && isRollback(apis, service)) {
+                    throw new BeltException.OperationFailed(
+                                    OperationProblem.FAILED,
+                                    "the update of " + service + " was rolled back")
+                            .withRemedy("belt service ps " + service);
+                }
             }
         }
+    }
+
+    private static boolean isRollback(Apis apis, String service) throws InterruptedException {
+        return apis.manager().client().requireService(service).updateState().startsWith("rollback");
     }
 
     private int goOn(Call call, ClusterOperation operation) {
         call.prompt()
                 .confirm(
-                        "%s was interrupted at '%s'. Go on with '%s' here?"
+                        "%s was interrupted%s. Go on with '%s' here?"
                                 .formatted(
                                         operation.who(),
-                                        operation.progress(),
+                                        operation.progress().isEmpty()
+                                                ? ""
+                                                : " at '" + operation.progress() + "'",
                                         operation.command()));
         List<String> words =
                 ShellWords.split(
@@ -146,6 +165,7 @@ record OpAttach(CommandRunner runner) implements Command {
                         name -> command.addAll(List.of(Globals.CONTEXT.names().getFirst(), name)));
         var env = new HashMap<>(call.io().env());
         env.put(Globals.YES.variable(), "true"); // asked above
+        env.put(Globals.OUTPUT.variable(), call.get(Globals.OUTPUT));
         return runner.run(command, call.io().withEnv(env));
     }
 

@@ -78,7 +78,7 @@ final class Ca implements Command {
     private static void await(Call call, Apis apis) throws InterruptedException {
         String root;
         try (Progress progress = call.progress("ca");
-                Interrupts.Scope scope = call.interrupts().watching("belt docker node ls")) {
+                Interrupts.Scope scope = call.interrupts().watching("belt op attach ca")) {
             scope.interruptible(true);
             root = new CaRotation(call.invocation(), apis).await(progress);
         }

@@ -59,8 +59,8 @@ class FrameTest {
             nodes.add(node(i, i == 4 ? "down" : "ready", i == 4 ? "heartbeat failure" : ""));
         }
         var trouble = new Trouble("api.2", "web4", "task: non-zero exit (1)", NOON);
-        var api = new Service("api", "replicated", "shop/api:7", 3, 6, 0, "", "", trouble);
-        var web = new Service("web", "replicated", "nginx", 5, 5, 0, "updating", "", null);
+        var api = new Service("api", "replicated", "shop/api:7", 3, 6, 0, 0, "", "", trouble);
+        var web = new Service("web", "replicated", "nginx", 5, 5, 0, 2, "updating", "", null);
         assertThat(lines(board(nodes, web, api), Page.OVERVIEW, 80, 24))
                 .containsExactly(
                         "shop  leader web1 of 3  nodes 5 (1 down)  tasks 8/11                        live",
@@ -73,8 +73,8 @@ class FrameTest {
                         "rack=a  ■■■ 3",
                         "rack=b  ■✗ 2, 1 down",
                         "",
-                        "api                   █████░░░░░ 3/6                      shop/api:7",
-                        "web                   ██████████ 5/5          updating    nginx",
+                        "api                   █████░░░░░ 3/6                          shop/api:7",
+                        "web                   ██████████ 5/5          updating 2/5    nginx",
                         "last 20s  running ▄█  failed ▁█",
                         "12:00:00 node web4: state ready → down",
                         "",
@@ -111,6 +111,7 @@ class FrameTest {
                         ESCAPES,
                         0,
                         1,
+                        0,
                         0,
                         "",
                         "",

@@ -86,9 +86,9 @@ final class Edits {
                 spec.name(), without("belt.", spec.labels()), spec.role(), spec.availability());
     }
 
-    /// Without the records of belt's long changes.
+    /// Without the records of belt's long changes, and without the address for figures, which may have a password.
     private static ClusterSpec shown(ClusterSpec spec) {
-        return spec.withLabels(without("belt.op.", spec.labels()));
+        return spec.withLabels(without("belt.", spec.labels()));
     }
 
     private static Map<String, String> without(String prefix, Map<String, String> labels) {

@@ -5,6 +5,7 @@ import belt.http.json.JsonWriter;
 import belt.http.swarm.Diagnosis;
 import belt.http.swarm.LocalNode;
 import belt.http.swarm.LocalNode.RemoteManager;
+import belt.model.EngineDescription;
 import belt.model.NodeId;
 import belt.model.ServiceId;
 import belt.overlay.diagnosis.HostFacts;
@@ -30,12 +31,14 @@ import java.util.stream.Stream;
 /// @param clock the node's
 /// @param networks the cluster's networks on this node
 /// @param stateDir beltd's own folder
+/// @param engine as last seen
 record DaemonDiagnosis(
         Supplier<LocalNode.Facts> membership,
         Supplier<String> dataPath,
         InstantSource clock,
         NodeDiagnosis networks,
-        Path stateDir)
+        Path stateDir,
+        Supplier<EngineDescription> engine)
         implements Diagnosis {
     private static final Path ENGINE_DIR = Path.of("/var/lib/docker");
 
@@ -50,6 +53,7 @@ record DaemonDiagnosis(
                     o.number("Time", clock.millis());
                     o.number("Port", facts.port());
                     o.number("MTU", facts.mtu());
+                    o.text("EngineProblem", engine.get().problem());
                     o.text("PortHolder", facts.portHolder());
                     o.object("Connections", usage -> usage(usage, facts.connections()));
                     o.object("Neighbours", usage -> usage(usage, facts.neighbours()));

@@ -64,9 +64,11 @@ public record DaemonMetrics(
 
     private void engine(MetricsText text) {
         EngineDescription now = engine.get();
-        if (!now.version().isEmpty()) {
+        if (now.isDead() || !now.version().isEmpty()) {
             text.gauge("belt_engine_up", "Whether the node's container engine answers.")
                     .value(now.isDead() ? 0 : 1);
+        }
+        if (!now.version().isEmpty()) {
             text.gauge("belt_engine_info", "The node's container engine.")
                     .value(1, "version", now.version());
         }

@@ -13,6 +13,7 @@ import belt.http.dto.MetricsText;
 import belt.http.json.Json;
 import belt.http.swarm.Diagnosis;
 import belt.http.swarm.LocalNode;
+import belt.model.EngineDescription;
 import belt.model.NodeId;
 import belt.overlay.diagnosis.NodeDiagnosis;
 import belt.pki.CertificateRole;
@@ -26,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// This node as the API sees it.
@@ -36,6 +38,7 @@ public final class DaemonNode implements LocalNode {
     private final @Nullable NodeDiagnosis networks;
     private final DaemonMetrics metrics;
     private final Path stateDir;
+    private final Supplier<EngineDescription> engine;
 
     /// @param networks null on a node that takes no part in the cluster's networks
     public DaemonNode(
@@ -44,7 +47,9 @@ public final class DaemonNode implements LocalNode {
             InstantSource clock,
             @Nullable NodeDiagnosis networks,
             DaemonMetrics metrics,
-            Path stateDir) {
+            Path stateDir,
+            Supplier<EngineDescription> engine) {
+        this.engine = engine;
         this.stateDir = stateDir;
         this.addresses = addresses;
         this.node = node;
@@ -62,7 +67,8 @@ public final class DaemonNode implements LocalNode {
     public Diagnosis diagnosis() {
         return networks == null
                 ? Diagnosis.NONE
-                : new DaemonDiagnosis(this::facts, addresses::dataPath, clock, networks, stateDir);
+                : new DaemonDiagnosis(
+                        this::facts, addresses::dataPath, clock, networks, stateDir, engine);
     }
 
     @Override

@@ -12,7 +12,7 @@ public enum HttpProblem implements ProblemCode {
             "Check that the folder of the socket exists and that root may write to it"),
     CANNOT_LISTEN(
             "http.cannot-listen",
-            "Free the port or name another one with api-listen in beltd.yaml, then start beltd again");
+            "Free the port or name another one: api-listen in beltd.yaml, or -H of belt manage");
 
     private final String id;
     private final String fix;

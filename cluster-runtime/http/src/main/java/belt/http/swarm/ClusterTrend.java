@@ -69,7 +69,9 @@ final class ClusterTrend implements Runnable {
     private static Sample sample(View view, Instant before, Instant now) {
         Set<NodeId> down =
                 view.nodes().stream()
-                        .filter(each -> each.status().state() == NodeState.DOWN)
+                        .filter(each ->
+                                each.status().state() == NodeState.DOWN
+                                        || each.description().engine().isDead())
                         .map(Node::id)
                         .collect(Collectors.toSet());
         int running = 0;

@@ -1,6 +1,7 @@
 package belt.http.swarm;
 
 import belt.http.dto.MetricsText;
+import belt.http.dto.NodeJson;
 import belt.http.dto.ServiceJson;
 import belt.http.dto.Words;
 import belt.http.json.Json;
@@ -109,7 +110,7 @@ final class MetricsApi {
             nodes.merge(
                     Words.of(node.spec().role())
                             + " "
-                            + Words.of(node.status().state())
+                            + Words.of(NodeJson.status(node).state())
                             + " "
                             + Words.of(node.spec().availability()),
                     1,

@@ -48,13 +48,17 @@ final class OverviewApi {
     /// @param trouble the task with the latest error; null if there is none
     /// @param where the host name of its node; empty while it has none
     private record ServiceRow(
-            Service service, ServiceJson.Counts counts, @Nullable Task trouble, String where) {}
+            Service service,
+            ServiceJson.Counts counts,
+            long updated,
+            @Nullable Task trouble,
+            String where) {}
 
     private record Rows(List<NodeRow> nodes, List<ServiceRow> services) {}
 
     private void overview(Exchange exchange, LocalNode.Standing.Leading leading)
             throws IOException {
-        Rows rows = leading.store().read(OverviewApi::rows);
+        Rows rows = leading.store().read(view -> rows(view, leading.control()));
         Map<NodeId, Boolean> managers = leading.control().managers();
         NodeId leader = local.facts().id();
         exchange.longJson(
@@ -73,7 +77,7 @@ final class OverviewApi {
                         }));
     }
 
-    private static Rows rows(View view) {
+    private static Rows rows(View view, ClusterControl control) {
         var nodes = new ArrayList<NodeRow>();
         for (Node node : view.nodes()) {
             long running =
@@ -92,9 +96,28 @@ final class OverviewApi {
                             : view.node(node)
                                     .map(each -> each.description().hostname())
                                     .orElse(node.value());
-            services.add(new ServiceRow(service, TaskCounts.of(view, service), trouble, where));
+            services.add(
+                    new ServiceRow(
+                            service,
+                            TaskCounts.of(view, service),
+                            updated(view, service, control),
+                            trouble,
+                            where));
         }
         return new Rows(nodes, services);
+    }
+
+    /// How many tasks run with the present spec; counted only while an update goes on.
+    private static long updated(View view, Service service, ClusterControl control) {
+        UpdateStatus update = service.updateStatus();
+        if (update == null || update.completedAt() != null) {
+            return 0;
+        }
+        return view.tasksOf(service.id()).stream()
+                .filter(task ->
+                        task.state() == TaskState.RUNNING
+                                && control.isUpToDate(view, service, task))
+                .count();
     }
 
     /// The task with the latest error: one that failed, or one that finds no node.
@@ -138,6 +161,7 @@ final class OverviewApi {
         o.number("Running", row.counts().running());
         o.number("Desired", row.counts().desired());
         o.numberIfAny("Completed", row.counts().completed());
+        o.numberIfAny("Updated", row.updated());
         UpdateStatus update = service.updateStatus();
         if (update != null) {
             o.text("Update", Words.of(update.state()));
