@@ -252,6 +252,11 @@ public final class RaftNode implements Proposer, AutoCloseable {
         return status.look();
     }
 
+    /// The role alone, which unlike {@link #status} reads no files.
+    public RaftStatus.Role role() {
+        return status.role();
+    }
+
     /// The other members of the group, as {@link #status()} has them, which also reads the size of the log.
     public List<RaftStatus.Peer> peers() {
         return status.peers();

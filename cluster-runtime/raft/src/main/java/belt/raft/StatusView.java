@@ -56,7 +56,7 @@ final class StatusView {
                 settings.member().id(), role(), leader().orElse(null), position, peers());
     }
 
-    private RaftStatus.Role role() {
+    RaftStatus.Role role() {
         if (leadership.stopped() || !division.getInfo().isAlive()) {
             return RaftStatus.Role.NONE;
         }

@@ -134,7 +134,7 @@ public final class DaemonNode implements LocalNode {
         if (activeRole.leader().isPresent()) {
             return new Standing.Leading(activeRole.store(), new DaemonControl(activeRole));
         }
-        if (activeRole.raft().status().role() == RaftStatus.Role.NONE) {
+        if (activeRole.raft().role() == RaftStatus.Role.NONE) {
             return new Standing.Starting();
         }
         return activeRole
