@@ -68,6 +68,9 @@ function replaceIfChanged(list, rows) {
 
 // ---- the map of nodes ----
 
+/** Up to so many nodes are shown with their names. */
+const FEW = 40;
+
 const cells = new Map();
 let laidOut = '';
 let chosenGroup = null;
@@ -112,7 +115,7 @@ function layOutMap() {
   cells.clear();
   const size = board.nodes.length;
   const map = byId('map');
-  map.className = size <= 40 ? 'few' : size <= 600 ? '' : size <= 2000 ? 'many' : 'thousands';
+  map.className = size <= FEW ? 'few' : size <= 600 ? '' : size <= 2000 ? 'many' : 'thousands';
   map.replaceChildren(...[...groups.keys()].sort(natural).map(value => {
     const nodes = groups.get(value);
     const name = label ? value || `no ${label}` : 'all';
@@ -123,7 +126,7 @@ function layOutMap() {
     heading.title = name;
     const inside = make('div', 'cells');
     nodes.forEach(node => {
-      const cell = make('button');
+      const cell = make('button', '', size <= FEW ? node.name : undefined);
       cell.tabIndex = cells.size ? -1 : 0;
       cell.dataset.id = node.id;
       cells.set(node.id, {cell});
@@ -149,8 +152,9 @@ function showMap() {
       const other = Boolean(wanted) && !text.toLowerCase().includes(wanted);
       known.seen = seen;
       known.text = text;
-      known.cell.className = node.sign + (other ? ' other' : '');
-      known.cell.textContent = node.name;
+      // a changed class or text has all cells laid out again
+      const look = node.sign + (other ? ' other' : '');
+      if (known.cell.className !== look) known.cell.className = look;
       known.cell.setAttribute('aria-label', text);
     }
   });
@@ -282,7 +286,7 @@ function showEvents() {
     row.append(make('time', '', time(event.at)), make('span', event.text.includes('→ down') ? 'bad' : '', event.text));
     return row;
   });
-  if (!rows.length) rows.push(make('li', 'dim', 'Nothing has happened since the dashboard was opened.'));
+  if (!rows.length) rows.push(make('li', 'dim', 'Nothing has happened lately.'));
   replaceIfChanged(byId('events'), rows);
 }
 
@@ -320,5 +324,9 @@ document.addEventListener('keydown', event => {
 // the page comes with the state of its time
 board = JSON.parse(byId('first').textContent);
 received = Date.now();
-show();
-follow();
+[showSummary, showAge, showProblems].forEach(each => each());
+// these are painted first: thousands of cells take longer
+requestAnimationFrame(() => setTimeout(() => {
+  show();
+  follow();
+}));
