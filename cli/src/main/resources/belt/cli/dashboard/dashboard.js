@@ -10,7 +10,8 @@ function make(name, className, text) {
   return element;
 }
 
-const count = (number, noun) => `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
+const grouped = new Intl.NumberFormat('en').format;
+const count = (number, noun) => `${grouped(number)} ${noun}${number === 1 ? '' : 's'}`;
 const time = millis => new Date(millis).toLocaleTimeString('en-GB');
 const natural = new Intl.Collator('en', {numeric: true}).compare;
 
