@@ -32,7 +32,13 @@ final class TaskRunner {
     /// @param journal records it
     /// @param timer for retries
     /// @param clock for the statuses' times
-    record Surroundings(StatusSink sink, TaskJournal journal, Timer timer, InstantSource clock) {}
+    /// @param stopping the node's tasks that are being stopped
+    record Surroundings(
+            StatusSink sink,
+            TaskJournal journal,
+            Timer timer,
+            InstantSource clock,
+            StoppingTasks stopping) {}
 
     private final TaskWork work;
     private final @Nullable Controller controller;
@@ -61,6 +67,9 @@ final class TaskRunner {
         this.desired = clamp(work.task().desired());
         this.around = around;
         this.onRemoved = onRemoved;
+        if (!desired.before(TaskState.SHUTDOWN)) {
+            holdSlot();
+        }
     }
 
     TaskId id() {
@@ -103,6 +112,7 @@ final class TaskRunner {
                 desired = next;
                 around.journal().assigned(wanted, work.spec());
                 if (!desired.before(TaskState.SHUTDOWN)) {
+                    holdSlot();
                     cutShort();
                 }
                 wake();
@@ -118,6 +128,7 @@ final class TaskRunner {
         try {
             if (!removing) {
                 removing = true;
+                holdSlot();
                 cutShort();
                 wake();
             }
@@ -141,6 +152,13 @@ final class TaskRunner {
 
     private static TaskState clamp(TaskState wanted) {
         return wanted.after(TaskState.SHUTDOWN) ? TaskState.SHUTDOWN : wanted;
+    }
+
+    /// Keeps the slot's next task from starting while this one may still run.
+    private void holdSlot() {
+        if (status.state() == TaskState.STARTING || status.state() == TaskState.RUNNING) {
+            around.stopping().add(work);
+        }
     }
 
     private void cutShort() {
@@ -231,6 +249,7 @@ final class TaskRunner {
                 reached(TaskState.READY, controller.prepare());
             }
             case START -> {
+                around.stopping().awaitSlot(work);
                 reached(TaskState.STARTING, null);
                 reached(TaskState.RUNNING, controller.start());
             }
@@ -238,6 +257,7 @@ final class TaskRunner {
             case STOP -> reached(TaskState.SHUTDOWN, controller.stop());
             case REMOVE -> {
                 controller.stop();
+                around.stopping().remove(work);
                 controller.remove();
                 forgetFiles();
                 around.journal().removed(work.id());
@@ -357,6 +377,9 @@ final class TaskRunner {
         status = next;
         around.journal().status(work.id(), next);
         around.sink().report(work.id(), next);
+        if (next.state().terminal()) {
+            around.stopping().remove(work);
+        }
         if (next.state().terminal() && work.hasFiles()) {
             Thread.ofVirtual().name("forget " + work.id()).start(this::forgetFilesEarly);
         }

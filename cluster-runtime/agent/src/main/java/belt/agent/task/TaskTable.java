@@ -77,7 +77,8 @@ public final class TaskTable implements AutoCloseable {
                         },
                         journal,
                         timer,
-                        clock);
+                        clock,
+                        new StoppingTasks(timer));
     }
 
     /// Restores the tasks of the journal, without contacting a manager.

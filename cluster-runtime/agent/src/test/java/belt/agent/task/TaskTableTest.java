@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TaskTableTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
@@ -82,6 +84,45 @@ class TaskTableTest {
 
         Wait.until("the late one is gone", () -> !executor.has("late"));
         assertThat(executor.has("t1")).isTrue();
+    }
+
+    /// Leaves t1 in the middle of its stop, and t2 of the same slot prepared.
+    private CountDownLatch replaceWhileStopping(boolean listed) throws InterruptedException {
+        var stop = new CountDownLatch(1);
+        executor.box("t1").slowStop = stop;
+        table.apply(assign(true, "t1", TaskState.RUNNING));
+        awaitState(TaskState.RUNNING);
+        seen.clear();
+        if (listed) {
+            table.apply(assign(false, "t1", TaskState.SHUTDOWN));
+        }
+        table.apply(assign(!listed, "t2", TaskState.RUNNING));
+        awaitState(TaskState.READY);
+        Wait.until("t1 is being stopped", () -> executor.box("t1").calls.contains("stop"));
+        return stop;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void startsATaskAfterTheFormerOneOfItsSlotHasStopped(boolean listed)
+            throws InterruptedException {
+        CountDownLatch stop = replaceWhileStopping(listed);
+        assertThat(executor.box("t2").calls).containsExactly("prepare");
+
+        stop.countDown();
+
+        awaitState(TaskState.RUNNING);
+        assertThat(executor.box("t1").runs).isFalse();
+    }
+
+    @Test
+    void waitsAMinuteAtMostForTheFormerTask() throws InterruptedException {
+        CountDownLatch stop = replaceWhileStopping(true);
+
+        timer.pass(StoppingTasks.TIMEOUT);
+
+        awaitState(TaskState.RUNNING);
+        stop.countDown();
     }
 
     @Test

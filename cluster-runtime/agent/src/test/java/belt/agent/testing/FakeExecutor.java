@@ -32,6 +32,7 @@ public final class FakeExecutor implements Executor {
         public final java.util.concurrent.atomic.AtomicInteger unreachable =
                 new java.util.concurrent.atomic.AtomicInteger();
         public volatile @Nullable CountDownLatch slowPrepare;
+        public volatile @Nullable CountDownLatch slowStop;
     }
 
     private final Map<TaskId, Box> boxes = new ConcurrentHashMap<>();
@@ -92,8 +93,12 @@ public final class FakeExecutor implements Executor {
         }
 
         @Override
-        public Observation stop() {
+        public Observation stop() throws InterruptedException {
             box.calls.add("stop");
+            CountDownLatch slow = box.slowStop;
+            if (slow != null) {
+                slow.await();
+            }
             box.runs = false;
             return seen(0);
         }
