@@ -32,6 +32,9 @@ final class DockerSocket implements AutoCloseable {
     /// A starting engine removes the path and binds it a moment later; it stops if the path was bound in between.
     private static final Duration VACANT = Duration.ofMillis(300);
 
+    private static final String ENGINE = "engine.sock";
+    private static final String SHARED = "shared.sock";
+
     private final Path path;
     private final boolean sharedWithEngine;
     private final Path engine;
@@ -46,8 +49,8 @@ final class DockerSocket implements AutoCloseable {
     private DockerSocket(DaemonConfig config) {
         this.path = Path.of(config.dockerSocket());
         this.sharedWithEngine = config.dockerSocket().equals(config.engineSocket());
-        this.engine = config.runDir().resolve("engine.sock");
-        this.shared = config.runDir().resolve("shared.sock");
+        this.engine = config.runDir().resolve(ENGINE);
+        this.shared = config.runDir().resolve(SHARED);
         this.handover =
                 new SocketHandover(path, shared, engine, config.runDir(), this::takePathOrWarn);
     }
@@ -55,6 +58,7 @@ final class DockerSocket implements AutoCloseable {
     /// After this call the engine can be reached at {@link DaemonConfig#engine}, if it runs.
     static Optional<DockerSocket> of(DaemonConfig config) {
         if (config.dockerSocket().isEmpty()) {
+            handBack(config);
             return Optional.empty();
         }
         var socket = new DockerSocket(config);
@@ -66,6 +70,21 @@ final class DockerSocket implements AutoCloseable {
             socket.warn(e);
         }
         return Optional.of(socket);
+    }
+
+    /// Returns the path to the engine if the previous beltd had it. Its holder would keep it for so long that the engine
+    /// counts as dead.
+    private static void handBack(DaemonConfig config) {
+        Path path = Path.of(config.engineSocket());
+        Path engine = config.runDir().resolve(ENGINE);
+        try {
+            if (sameFile(path, config.runDir().resolve(SHARED)) && Files.exists(engine)) {
+                Files.move(engine, path, StandardCopyOption.ATOMIC_MOVE);
+                LOG.info("returned {} to the engine", path);
+            }
+        } catch (IOException e) {
+            LOG.warn("returning {} to the engine failed: {}", path, e.toString());
+        }
     }
 
     Listener listener() {
@@ -150,6 +169,10 @@ final class DockerSocket implements AutoCloseable {
     }
 
     private boolean isServed() throws IOException {
+        return sameFile(path, shared);
+    }
+
+    private static boolean sameFile(Path path, Path shared) throws IOException {
         return Files.exists(path, LinkOption.NOFOLLOW_LINKS)
                 && Files.exists(shared)
                 && Files.isSameFile(path, shared);

@@ -118,12 +118,21 @@ class DockerOnNodeIT {
     @Test
     @Order(5)
     void aNodeThatAnOlderBeltSetUpIsMoved() throws Exception {
+        String containers = onServer("docker ps -q | sort");
         onServer("sed -i /^docker-socket/d /etc/belt/beltd.yaml && systemctl restart beltd");
         Operator.eventually(
                 "the engine has the path, as on such a node",
-                () -> !operator.succeeds("-c", "hosts", "ssh", "h1", "--", "docker node ls"));
+                () ->
+                        operator.succeeds(
+                                "-c",
+                                "hosts",
+                                "ssh",
+                                "h1",
+                                "--",
+                                "[ ! /run/docker.sock -ef /run/belt/shared.sock ]"));
         operator.belt("-c", "office", "machine", "provision", "s1").succeeds();
-        assertThat(onServer("docker node ls -q | wc -l; docker ps -q | wc -l")).isEqualTo("1\n2");
+        assertThat(onServer("docker node ls -q | wc -l; docker ps -q | sort"))
+                .isEqualTo("1\n" + containers);
     }
 
     @Test
