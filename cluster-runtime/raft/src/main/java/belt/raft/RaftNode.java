@@ -57,6 +57,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
     private final RatisCalls calls;
     private final StatusView status;
     private final StaleConnections connections;
+    private final StalledLeader stalled;
     private final Membership membership;
 
     private RaftNode(
@@ -87,15 +88,17 @@ public final class RaftNode implements Proposer, AutoCloseable {
                         server,
                         leadership::leading,
                         () -> !leadership.stopped() && division.getInfo().getLeaderId() == null,
-                        status::peers,
-                        new StalledLeader(
-                                leadership::unready,
-                                () ->
-                                        new StalledLeader.Position(
-                                                division.getInfo().getCurrentTerm(),
-                                                division.getRaftLog().getLastCommittedIndex(),
-                                                division.getInfo().getLastAppliedIndex()),
-                                () -> calls.transferLeadership(null, Duration.ofSeconds(5))));
+                        status::peers);
+        stalled =
+                new StalledLeader(
+                        leadership::unready,
+                        () ->
+                                new StalledLeader.Position(
+                                        division.getInfo().getCurrentTerm(),
+                                        division.getRaftLog().getLastCommittedIndex(),
+                                        division.getInfo().getLastAppliedIndex()),
+                        () -> calls.transferLeadership(null, Duration.ofSeconds(5)));
+        stalled.start();
     }
 
     /// Starts the Raft server of a manager. Returns once it listens and its log is read; the listener is notified when
@@ -145,6 +148,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
         }
         var leadership = new Leadership(settings, store, listener, mode == StartMode.JOIN);
         var machine = new StoreMachine(store, leadership, mark, settings.cipher());
+        var appends = new AppendInterceptor();
         RaftServer server = null;
         try {
             server =
@@ -152,12 +156,14 @@ public final class RaftNode implements Proposer, AutoCloseable {
                             settings,
                             mode,
                             machine,
-                            RatisProperties.of(settings, folder.removed().toFile(), alone));
+                            RatisProperties.of(settings, folder.removed().toFile(), alone),
+                            appends);
             server.start();
             var node = new RaftNode(settings, folder, server, leadership, machine, clock);
             mark.attach(
                     () -> node.division.getRaftLog().getFlushIndex(),
                     index -> node.division.getRaftLog().getTermIndex(index));
+            appends.attach(() -> node.division.getRaftLog().getFlushIndex());
             node.groupCommit.start();
             leadership.attach(node.division, node.groupCommit, node.calls);
             return node;
@@ -181,7 +187,11 @@ public final class RaftNode implements Proposer, AutoCloseable {
     }
 
     private static RaftServer build(
-            RaftSettings settings, StartMode mode, StoreMachine machine, RaftProperties properties)
+            RaftSettings settings,
+            StartMode mode,
+            StoreMachine machine,
+            RaftProperties properties,
+            AppendInterceptor appends)
             throws IOException {
         RaftGroupId group = groupId(settings.member().cluster());
         RaftPeer self = peer(settings);
@@ -194,7 +204,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
                 .setStateMachine(machine)
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(properties)
-                .setParameters(RatisProperties.tls(settings))
+                .setParameters(RatisProperties.transport(settings, appends))
                 .build();
     }
 
@@ -369,6 +379,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
     public void close() {
         leadership.stop();
         connections.close();
+        stalled.close();
         groupCommit.close();
         closeQuietly(server);
         awaitClosed();

@@ -63,6 +63,13 @@ final class RatisProperties {
         GrpcConfigKeys.setMessageSizeMax(keys, SizeInBytes.valueOf(APPEND_BYTES_MAX + (1 << 20)));
     }
 
+    static Parameters transport(RaftSettings settings, AppendInterceptor appends) {
+        Parameters parameters = tls(settings);
+        GrpcConfigKeys.Server.setServicesCustomizer(
+                parameters, (server, _) -> server.intercept(appends));
+        return parameters;
+    }
+
     static Parameters tls(RaftSettings settings) {
         var parameters = new Parameters();
         RaftSettings.PeerTls tls = settings.tls();
@@ -97,6 +104,8 @@ final class RatisProperties {
         RaftServerConfigKeys.Log.setCorruptionPolicy(keys, CorruptionPolicy.EXCEPTION);
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(keys, false);
         RaftServerConfigKeys.Log.setAsyncFlushEnabled(keys, false);
+        // AppendInterceptor takes the place of this queue
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(keys, false);
         // would add an entry for each commit index: not needed before there is a leader again
         RaftServerConfigKeys.Log.setLogMetadataEnabled(keys, false);
         RaftServerConfigKeys.Log.setSegmentSizeMax(keys, SizeInBytes.valueOf(log.segmentBytes()));

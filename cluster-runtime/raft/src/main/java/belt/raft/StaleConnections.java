@@ -33,7 +33,6 @@ final class StaleConnections implements AutoCloseable {
     private final BooleanSupplier leading;
     private final BooleanSupplier leaderless;
     private final Supplier<Iterable<RaftStatus.Peer>> peers;
-    private final StalledLeader stalled;
     private final Map<NodeId, Deadline> replaced = new HashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread;
@@ -42,13 +41,11 @@ final class StaleConnections implements AutoCloseable {
             RaftServer server,
             BooleanSupplier leading,
             BooleanSupplier leaderless,
-            Supplier<Iterable<RaftStatus.Peer>> peers,
-            StalledLeader stalled) {
+            Supplier<Iterable<RaftStatus.Peer>> peers) {
         this.server = server;
         this.leading = leading;
         this.leaderless = leaderless;
         this.peers = peers;
-        this.stalled = stalled;
         this.thread = Thread.ofVirtual().name("raft-connections").unstarted(this::run);
     }
 
@@ -56,9 +53,8 @@ final class StaleConnections implements AutoCloseable {
             RaftServer server,
             BooleanSupplier leading,
             BooleanSupplier leaderless,
-            Supplier<Iterable<RaftStatus.Peer>> peers,
-            StalledLeader stalled) {
-        var watch = new StaleConnections(server, leading, leaderless, peers, stalled);
+            Supplier<Iterable<RaftStatus.Peer>> peers) {
+        var watch = new StaleConnections(server, leading, leaderless, peers);
         watch.thread.start();
         return watch;
     }
@@ -67,7 +63,6 @@ final class StaleConnections implements AutoCloseable {
         try {
             Deadline election = Deadline.in(PATIENCE);
             while (!closed.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-                stalled.check(System.nanoTime());
                 if (!leaderless.getAsBoolean()) {
                     election = Deadline.in(PATIENCE);
                 }

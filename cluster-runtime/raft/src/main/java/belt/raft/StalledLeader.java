@@ -3,6 +3,8 @@ package belt.raft;
 import belt.core.BeltException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Ends the term of a manager that was elected but gets no further. Its heartbeats keep the others from a new election,
-/// and it accepts no change until its first entry is committed and applied. For one thread.
-final class StalledLeader {
+/// and it accepts no change until its first entry is committed and applied.
+final class StalledLeader implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StalledLeader.class);
 
     /// Longer than a follower needs for its first answer on a busy machine.
@@ -23,6 +25,7 @@ final class StalledLeader {
     private final BooleanSupplier unready;
     private final Supplier<Position> position;
     private final Runnable stepDown;
+    private final CountDownLatch closed = new CountDownLatch(1);
     private @Nullable Position last;
     private long sinceNanos;
 
@@ -31,6 +34,26 @@ final class StalledLeader {
         this.unready = unready;
         this.position = position;
         this.stepDown = stepDown;
+    }
+
+    /// Checks every second until it is closed.
+    void start() {
+        Thread.ofVirtual()
+                .name("raft-progress")
+                .start(() -> {
+                    try {
+                        while (!closed.await(1, TimeUnit.SECONDS)) {
+                            check(System.nanoTime());
+                        }
+                    } catch (InterruptedException _) {
+                        Thread.currentThread().interrupt();
+                    }
+                });
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
     }
 
     void check(long nowNanos) {
