@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -56,11 +57,13 @@ public final class Dispatcher implements AutoCloseable {
     private final CertificateFeed certificates;
     private final Map<NodeId, Session> sessions = new HashMap<>();
     private final ConcurrentLinkedQueue<Event> inbox = new ConcurrentLinkedQueue<>();
+    private final Set<NodeLink> welcomed = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean woken = new AtomicBoolean();
     private final Thread thread;
     private final Watch watch;
     private volatile boolean closed;
     private volatile int sessionCount;
+    private volatile Message.HeartbeatReply heartbeatReply;
 
     public Dispatcher(
             Store store,
@@ -81,6 +84,7 @@ public final class Dispatcher implements AutoCloseable {
         this.files = new FileDispatcher(store);
         this.certificates = new CertificateFeed(store);
         this.watch = store.watch(_ -> {});
+        this.heartbeatReply = new Message.HeartbeatReply(heartbeat());
         this.thread = Thread.ofPlatform().name("dispatcher").daemon(true).unstarted(this::loop);
     }
 
@@ -92,8 +96,12 @@ public final class Dispatcher implements AutoCloseable {
         thread.start();
     }
 
-    /// Receives a node's message; called from any thread.
+    /// Receives a node's message; called from any thread. Heartbeats are answered at once: a turn over a large change
+    /// takes so long that nodes would give their sessions up.
     public void received(NodeLink link, Message message) {
+        if (message instanceof Message.Heartbeat && welcomed.contains(link)) {
+            link.send(heartbeatReply);
+        }
         inbox.add(new Event.Arrived(link, message));
         wake();
     }
@@ -132,6 +140,8 @@ public final class Dispatcher implements AutoCloseable {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) { // outermost frame of this thread
             LOG.error("dispatcher failed; nodes are not served until a new leader is elected", e);
+        } finally {
+            welcomed.clear();
         }
     }
 
@@ -162,7 +172,9 @@ public final class Dispatcher implements AutoCloseable {
         sessionCount = sessions.size();
         ingress.publish();
         certificates.publish(sessions, System.nanoTime());
-        for (NodeId silent : liveness.check(System.nanoTime(), heartbeat())) {
+        Duration period = heartbeat();
+        heartbeatReply = new Message.HeartbeatReply(period);
+        for (NodeId silent : liveness.check(System.nanoTime(), period)) {
             Session session = sessions.get(silent);
             if (session != null) { // a stream that packets reach again later would not greet again
                 session.link.close();
@@ -318,7 +330,7 @@ public final class Dispatcher implements AutoCloseable {
         session.lastSeenNanos = System.nanoTime();
         liveness.seen(link.nodeId(), session.lastSeenNanos);
         switch (message) {
-            case Message.Heartbeat _ -> link.send(new Message.HeartbeatReply(heartbeat()));
+            case Message.Heartbeat _ -> {} // answered on arrival
             case Message.TaskUpdates(var updates) -> intake.take(link.nodeId(), updates);
             case Message.Leaving _ -> liveness.leave(link.nodeId());
             case Message.LogChunk chunk -> logs.chunk(link.nodeId(), chunk);
@@ -365,6 +377,7 @@ public final class Dispatcher implements AutoCloseable {
                 old.link.close();
             }
         }
+        welcomed.add(link);
         int version = Math.min(hello.newest(), Protocol.VERSION);
         link.send(
                 new Message.Welcome(
@@ -407,6 +420,7 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     private void disconnected(Session session) {
+        welcomed.remove(session.link);
         networks.disconnected(session);
         drain.disconnected(session);
         ingress.disconnected(session);

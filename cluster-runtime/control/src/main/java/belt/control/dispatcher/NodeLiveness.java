@@ -46,7 +46,7 @@ final class NodeLiveness {
     /// Descriptions on their way into the log.
     private final Map<NodeId, Action.DescribeNode> describing = new ConcurrentHashMap<>();
 
-    /// Nodes that have not come over from the former leader yet.
+    /// Nodes that were not heard since this manager became leader, or was stopped for long.
     private final Set<NodeId> awaited = new HashSet<>();
 
     private long lastArrival;
@@ -89,10 +89,10 @@ final class NodeLiveness {
     /// Handles the first message of a session. The node is READY once its changes are in the log; if they cannot be
     /// written, the stream is closed and the node reconnects.
     void connected(Node node, Message.Hello hello, NodeLink link, long nowNanos) {
-        seen(node.id(), nowNanos);
-        if (awaited.remove(node.id())) {
+        if (awaited.contains(node.id())) {
             lastArrival = nowNanos;
         }
+        seen(node.id(), nowNanos);
         var actions = new ArrayList<Action>();
         boolean proposed = proposedDown.remove(node.id());
         boolean returns = proposed || node.status().state() == NodeState.DOWN;
@@ -144,6 +144,7 @@ final class NodeLiveness {
     }
 
     void seen(NodeId id, long nowNanos) {
+        awaited.remove(id);
         lastSeen.put(id, nowNanos);
     }
 
@@ -173,6 +174,12 @@ final class NodeLiveness {
             LOG.warn("heartbeats were not checked for {} ms", Duration.ofNanos(pause).toMillis());
             lastSeen.replaceAll((_, seen) -> seen + pause);
             lastArrival += pause;
+        }
+        if (pause
+                > period.toNanos()) { // nodes may have given their sessions up, and come back as to
+            // a new leader
+            awaited.addAll(lastSeen.keySet());
+            lastArrival = nowNanos;
         }
         lastCheck = nowNanos;
         long grace = period.multipliedBy(settings.graceBeats()).toNanos();

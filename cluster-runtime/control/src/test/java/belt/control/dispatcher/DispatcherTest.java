@@ -73,6 +73,35 @@ class DispatcherTest {
         }
     }
 
+    @Test
+    void heartbeatsAreAnsweredWhileTheStoreIsBusy() throws Exception {
+        var cluster = new FakeCluster();
+        Node node = cluster.join(Specs.node("node1"));
+        var managers = new ManagerDirectory(cluster.store, Optional::empty);
+        try (var dispatcher =
+                new Dispatcher(
+                        cluster.store,
+                        cluster.log,
+                        managers,
+                        new LogBroker(),
+                        DispatcherSettings.DEFAULT,
+                        InstantSource.system())) {
+            dispatcher.start();
+            var link = new Link(node);
+            dispatcher.received(link, hello(node));
+            assertThat(link.sent().poll(10, TimeUnit.SECONDS)).isInstanceOf(Message.Welcome.class);
+
+            // a watch begins under the store's write lock
+            cluster.store
+                    .watch(_ -> {
+                        dispatcher.received(link, new Message.Heartbeat());
+                        assertThat(link.sent())
+                                .hasAtLeastOneElementOfType(Message.HeartbeatReply.class);
+                    })
+                    .close();
+        }
+    }
+
     private static Message hello(Node node) {
         return new Message.Hello(
                 Protocol.OLDEST, Protocol.VERSION, node.description(), "10.0.0.1", List.of());

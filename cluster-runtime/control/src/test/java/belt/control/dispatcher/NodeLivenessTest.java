@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeLivenessTest {
     private static final Duration PERIOD = Duration.ofSeconds(5);
@@ -102,14 +104,22 @@ class NodeLivenessTest {
         assertThat(state()).isEqualTo(NodeState.DOWN);
     }
 
-    @Test
-    void aNewLeaderWaitsForItsNodesAsLongAsTheyKeepArriving() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLeaderThatIsNewOrWasStoppedWaitsForItsNodesAsLongAsTheyKeepArriving(boolean stopped) {
         NodeId last = cluster.join(Specs.node("last")).id();
         List<NodeId> others =
                 IntStream.range(0, 60)
                         .mapToObj(i -> cluster.join(Specs.node("n" + i)).id())
                         .toList();
-        liveness.begin(now, PERIOD);
+        if (stopped) {
+            now += CHECK;
+            liveness.check(now, PERIOD);
+            now += GRACE;
+            liveness.check(now, PERIOD);
+        } else {
+            liveness.begin(now, PERIOD);
+        }
         for (NodeId each : others) {
             id = each;
             greet();
