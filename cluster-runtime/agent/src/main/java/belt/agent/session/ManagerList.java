@@ -55,6 +55,11 @@ final class ManagerList {
         silent.addLast(manager);
     }
 
+    /// Whether one responded at the last attempt, or was not tried yet.
+    boolean anyAnswers() {
+        return !silent.containsAll(all);
+    }
+
     Optional<ManagerAddress> next() {
         if (round.isEmpty()) {
             var shuffled = new ArrayList<>(all);

@@ -30,6 +30,9 @@ public final class Session implements AutoCloseable {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
 
+    /// The longest pause after a manager that is down, while others answer.
+    private static final Duration NEXT_MANAGER = Duration.ofSeconds(1);
+
     private static final int MAX_REDIRECTS = 3;
 
     private final Connector connector;
@@ -409,6 +412,12 @@ public final class Session implements AutoCloseable {
                     managers.failed(manager);
                 }
                 pause = again ? Duration.ZERO : pause();
+                if (!heard
+                        && !timedOut
+                        && managers.anyAnswers()
+                        && pause.compareTo(NEXT_MANAGER) > 0) {
+                    pause = NEXT_MANAGER;
+                }
             } finally {
                 lock.unlock();
             }

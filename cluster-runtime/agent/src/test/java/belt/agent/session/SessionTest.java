@@ -160,6 +160,27 @@ class SessionTest {
     }
 
     @Test
+    void aManagerThatIsDownDoesNotDelayTheNextOneForLong() {
+        managers.answer =
+                (stream, _) -> {
+                    if (stream.manager.equals(FakeManagers.manager(1))) {
+                        stream.breakOff();
+                    } else {
+                        stream.say(new Message.Redirect(List.of()));
+                    }
+                };
+        session.start();
+        timer.pass(Duration.ofMinutes(1));
+
+        for (int i = 0; i < 100; i++) {
+            int before = managers.streams.size();
+            boolean down = managers.latest().manager.equals(FakeManagers.manager(1));
+            timer.pass(Duration.ofSeconds(1));
+            assertThat(managers.streams).hasSizeGreaterThanOrEqualTo(down ? before + 1 : before);
+        }
+    }
+
+    @Test
     void comesBackAfterALossAndGreetsAnew() {
         welcomeAll();
         session.start();
