@@ -26,7 +26,6 @@ public final class Session implements AutoCloseable {
     /// Statuses are batched for this long: the steps of one start usually arrive as one.
     static final Duration WINDOW = Duration.ofMillis(10);
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
 
@@ -180,7 +179,7 @@ public final class Session implements AutoCloseable {
                 timer.after(backoff.next(random), this::connect);
                 return;
             }
-            attempt = new Attempt(next);
+            attempt = new Attempt(next, managers.timeout(next));
             current = attempt;
         } finally {
             lock.unlock();
@@ -216,6 +215,7 @@ public final class Session implements AutoCloseable {
     /// One attempt to connect to one manager, and the session if it succeeds. Events of earlier attempts are ignored.
     private final class Attempt implements LinkListener {
         private final ManagerAddress manager;
+        private final Duration limit;
         private @Nullable Link link;
         private boolean heard;
         private boolean timedOut;
@@ -223,19 +223,20 @@ public final class Session implements AutoCloseable {
         private final Heartbeat liveness = new Heartbeat();
         private Timer.@Nullable Planned beat;
 
-        Attempt(ManagerAddress manager) {
+        Attempt(ManagerAddress manager, Duration limit) {
             this.manager = manager;
+            this.limit = limit;
         }
 
         void begin() {
-            Timer.Planned timeout = timer.after(CONNECT_TIMEOUT, this::giveUp);
+            Timer.Planned timeout = timer.after(limit, this::giveUp);
             lock.lock();
             try {
                 beat = timeout;
             } finally {
                 lock.unlock();
             }
-            connector.connect(manager, this);
+            connector.connect(manager, limit.plusSeconds(1), this); // the timer above comes first
         }
 
         private void giveUp() {
@@ -245,10 +246,13 @@ public final class Session implements AutoCloseable {
                     return;
                 }
                 timedOut = true;
+                if (isCurrent()) {
+                    managers.timedOut(manager);
+                }
             } finally {
                 lock.unlock();
             }
-            end("no answer within " + CONNECT_TIMEOUT.toSeconds() + " s");
+            end("no answer within " + limit.toSeconds() + " s");
         }
 
         private boolean isCurrent() {
@@ -309,6 +313,7 @@ public final class Session implements AutoCloseable {
                 welcomed = true;
                 redirects = 0;
                 backoff.reset();
+                managers.resetTimeouts();
                 liveness.adopt(welcome.heartbeat());
                 plan();
                 if (!pending.isEmpty()) {
@@ -376,8 +381,11 @@ public final class Session implements AutoCloseable {
                 if (!isCurrent()) {
                     return;
                 }
-                dead = liveness.isDead();
                 to = link;
+                if (to != null) {
+                    liveness.arrived(to.arrived());
+                }
+                dead = liveness.isDead();
                 plan();
             } finally {
                 lock.unlock();
@@ -433,7 +441,7 @@ public final class Session implements AutoCloseable {
 
         /// Called under the lock. Time spent waiting for a response counts towards the pause.
         private Duration pause() {
-            Duration pause = backoff.next(random).minus(timedOut ? CONNECT_TIMEOUT : Duration.ZERO);
+            Duration pause = backoff.next(random).minus(timedOut ? limit : Duration.ZERO);
             return pause.isPositive() ? pause : Duration.ZERO;
         }
 

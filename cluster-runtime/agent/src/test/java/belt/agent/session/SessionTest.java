@@ -181,6 +181,25 @@ class SessionTest {
     }
 
     @Test
+    void getsASessionWithALeaderThatNeedsLongForIt() {
+        managers.answer =
+                (stream, message) -> {
+                    if (stream.manager.equals(FakeManagers.manager(1))) {
+                        stream.say(
+                                new Message.Redirect(
+                                        List.of(FakeManagers.manager(2), FakeManagers.manager(1))));
+                    } else if (message instanceof Message.Hello) {
+                        timer.after(Duration.ofSeconds(15), () -> stream.say(welcome()));
+                    }
+                };
+        session.start();
+
+        timer.pass(Duration.ofMinutes(2));
+
+        assertThat(session.connected()).isTrue();
+    }
+
+    @Test
     void comesBackAfterALossAndGreetsAnew() {
         welcomeAll();
         session.start();
