@@ -1,6 +1,5 @@
 package belt.agent.task;
 
-import belt.agent.timer.Timer;
 import belt.model.ServiceId;
 import belt.model.TaskId;
 import belt.model.UpdateConfig;
@@ -24,20 +23,22 @@ final class StoppingTasks {
         }
     }
 
-    private final Timer timer;
+    private final Duration timeout;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ended = lock.newCondition();
-    private final Map<SlotKey, Map<TaskId, Timer.Planned>> stopping = new HashMap<>();
 
-    StoppingTasks(Timer timer) {
-        this.timer = timer;
+    /// When each stop began, in nanoseconds.
+    private final Map<SlotKey, Map<TaskId, Long>> stopping = new HashMap<>();
+
+    StoppingTasks(Duration timeout) {
+        this.timeout = timeout;
     }
 
     void add(TaskWork work) {
         lock.lock();
         try {
-            stopping.computeIfAbsent(new SlotKey(work), _ -> new HashMap<>())
-                    .computeIfAbsent(work.id(), _ -> timer.after(TIMEOUT, () -> remove(work)));
+            stopping.computeIfAbsent(new SlotKey(work), _ -> new HashMap<>(2))
+                    .putIfAbsent(work.id(), System.nanoTime());
         } finally {
             lock.unlock();
         }
@@ -47,10 +48,8 @@ final class StoppingTasks {
         lock.lock();
         try {
             var key = new SlotKey(work);
-            Map<TaskId, Timer.Planned> tasks = stopping.get(key);
-            Timer.Planned timeout = tasks == null ? null : tasks.remove(work.id());
-            if (timeout != null) {
-                timeout.cancel();
+            Map<TaskId, Long> tasks = stopping.get(key);
+            if (tasks != null && tasks.remove(work.id()) != null) {
                 stopping.remove(key, Map.of());
                 ended.signalAll();
             }
@@ -67,11 +66,20 @@ final class StoppingTasks {
         }
         lock.lockInterruptibly();
         try {
-            while (stopping.containsKey(new SlotKey(work))) {
-                ended.await();
+            var key = new SlotKey(work);
+            for (long left = nanosLeft(key); left > 0; left = nanosLeft(key)) {
+                ended.awaitNanos(left);
             }
         } finally {
             lock.unlock();
         }
+    }
+
+    private long nanosLeft(SlotKey slot) {
+        long left = 0;
+        for (long began : stopping.getOrDefault(slot, Map.of()).values()) {
+            left = Math.max(left, timeout.toNanos() - (System.nanoTime() - began));
+        }
+        return left;
     }
 }

@@ -78,7 +78,7 @@ public final class TaskTable implements AutoCloseable {
                         journal,
                         timer,
                         clock,
-                        new StoppingTasks(timer));
+                        new StoppingTasks(StoppingTasks.TIMEOUT));
     }
 
     /// Restores the tasks of the journal, without contacting a manager.

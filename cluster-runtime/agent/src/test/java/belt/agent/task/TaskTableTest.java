@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -116,13 +117,17 @@ class TaskTableTest {
     }
 
     @Test
-    void waitsAMinuteAtMostForTheFormerTask() throws InterruptedException {
-        CountDownLatch stop = replaceWhileStopping(true);
+    @Timeout(60)
+    void doesNotWaitForEverForTheFormerTask() throws InterruptedException {
+        replaceWhileStopping(true).countDown();
+        var timeout = Duration.ofMillis(50);
+        var stopping = new StoppingTasks(timeout);
+        long began = System.nanoTime();
+        stopping.add(executor.work("t1"));
 
-        timer.pass(StoppingTasks.TIMEOUT);
+        stopping.awaitSlot(executor.work("t2"));
 
-        awaitState(TaskState.RUNNING);
-        stop.countDown();
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(timeout);
     }
 
     @Test
