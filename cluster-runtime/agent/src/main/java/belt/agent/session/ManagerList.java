@@ -81,8 +81,13 @@ final class ManagerList {
         preferred = null;
     }
 
+    /// Whether the last attempt at this manager failed, and none has timed out.
+    boolean refused(ManagerAddress manager) {
+        return silent.contains(manager) && !timeouts.containsKey(manager);
+    }
+
     /// Whether one responded at the last attempt, or was not tried yet.
-    boolean anyAnswers() {
+    private boolean anyAnswers() {
         return !silent.containsAll(all);
     }
 

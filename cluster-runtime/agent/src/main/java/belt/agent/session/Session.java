@@ -29,8 +29,11 @@ public final class Session implements AutoCloseable {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
 
-    /// The longest pause after a manager that is down, while others answer.
-    private static final Duration NEXT_MANAGER = Duration.ofSeconds(1);
+    /// During an election a node stays with a manager and greets again: a handshake costs far more.
+    private static final Duration GREET_AGAIN = Duration.ofMillis(500);
+
+    /// After so many it believes a manager that names a leader that did not answer.
+    private static final int MAX_GREETINGS = 6;
 
     private static final int MAX_REDIRECTS = 3;
 
@@ -218,6 +221,7 @@ public final class Session implements AutoCloseable {
         private final Duration limit;
         private @Nullable Link link;
         private boolean heard;
+        private int greetings;
         private boolean timedOut;
         private boolean welcomed;
         private final Heartbeat liveness = new Heartbeat();
@@ -261,12 +265,17 @@ public final class Session implements AutoCloseable {
 
         @Override
         public void opened(Link opened) {
+            greet(opened);
+        }
+
+        private void greet(Link opened) {
             boolean wanted;
             lock.lock();
             try {
                 wanted = isCurrent();
                 if (wanted) {
                     link = opened;
+                    greetings++;
                     pending.clear(); // the greeting includes all of them
                 }
             } finally {
@@ -345,6 +354,11 @@ public final class Session implements AutoCloseable {
             boolean atOnce;
             lock.lock();
             try {
+                Link open = link;
+                if (open != null && !welcomed && isElection(redirect)) {
+                    timer.after(GREET_AGAIN, () -> greet(open));
+                    return;
+                }
                 redirects++;
                 atOnce = !redirect.managers().isEmpty() && redirects <= MAX_REDIRECTS;
                 if (!redirect.managers().isEmpty()) {
@@ -354,6 +368,13 @@ public final class Session implements AutoCloseable {
                 lock.unlock();
             }
             end("it is not the leader", atOnce);
+        }
+
+        /// Called under the lock.
+        private boolean isElection(Message.Redirect redirect) {
+            return greetings < MAX_GREETINGS
+                    && (redirect.managers().isEmpty()
+                            || managers.refused(redirect.managers().getFirst()));
         }
 
         private void adopt(Duration next) {
@@ -399,6 +420,14 @@ public final class Session implements AutoCloseable {
 
         @Override
         public void closed(String why) {
+            lock.lock();
+            try {
+                if (isCurrent() && welcomed) { // it is still the leader, or refuses at once
+                    managers.prefer(manager);
+                }
+            } finally {
+                lock.unlock();
+            }
             end(why);
         }
 
@@ -420,12 +449,7 @@ public final class Session implements AutoCloseable {
                     managers.failed(manager);
                 }
                 pause = again ? Duration.ZERO : pause();
-                if (!heard
-                        && !timedOut
-                        && managers.anyAnswers()
-                        && pause.compareTo(NEXT_MANAGER) > 0) {
-                    pause = NEXT_MANAGER;
-                }
+
             } finally {
                 lock.unlock();
             }

@@ -160,24 +160,30 @@ class SessionTest {
     }
 
     @Test
-    void aManagerThatIsDownDoesNotDelayTheNextOneForLong() {
+    void needsOneHandshakeWithTheManagerThatIsElected() {
+        welcomeAll();
+        session.start();
+        ManagerAddress killed = managers.latest().manager;
+        var elected = new AtomicBoolean();
         managers.answer =
-                (stream, _) -> {
-                    if (stream.manager.equals(FakeManagers.manager(1))) {
+                (stream, message) -> {
+                    if (stream.manager.equals(killed)) {
                         stream.breakOff();
-                    } else {
-                        stream.say(new Message.Redirect(List.of()));
+                    } else if (message instanceof Message.Hello) {
+                        stream.say(
+                                elected.get()
+                                        ? welcome()
+                                        : new Message.Redirect(List.of(killed, stream.manager)));
                     }
                 };
-        session.start();
-        timer.pass(Duration.ofMinutes(1));
+        managers.latest().breakOff();
+        timer.pass(Duration.ofSeconds(2));
 
-        for (int i = 0; i < 100; i++) {
-            int before = managers.streams.size();
-            boolean down = managers.latest().manager.equals(FakeManagers.manager(1));
-            timer.pass(Duration.ofSeconds(1));
-            assertThat(managers.streams).hasSizeGreaterThanOrEqualTo(down ? before + 1 : before);
-        }
+        elected.set(true);
+        timer.pass(Duration.ofSeconds(1));
+
+        assertThat(session.connected()).isTrue();
+        assertThat(managers.streams).filteredOn(each -> !each.manager.equals(killed)).hasSize(1);
     }
 
     @Test
