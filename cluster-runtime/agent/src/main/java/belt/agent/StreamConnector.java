@@ -15,7 +15,6 @@ import belt.transport.Stream;
 import belt.transport.StreamClient;
 import belt.transport.StreamListener;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
@@ -43,16 +42,16 @@ public final class StreamConnector implements Connector {
     }
 
     @Override
-    public void connect(ManagerAddress manager, Duration timeout, LinkListener listener) {
+    public void connect(ManagerAddress manager, LinkListener listener) {
         Thread.ofVirtual()
                 .name("connect " + manager.nodeId())
-                .start(() -> connectNow(manager, timeout, new Once(listener)));
+                .start(() -> connectNow(manager, new Once(listener)));
     }
 
-    private void connectNow(ManagerAddress manager, Duration timeout, Once listener) {
+    private void connectNow(ManagerAddress manager, Once listener) {
         try {
             DialOptions dialOptions =
-                    DialOptions.member(address(manager.cluster()), identity, clock).within(timeout);
+                    DialOptions.member(address(manager.cluster()), identity, clock);
             client.connect(dialOptions, new Frames(listener));
         } catch (BeltException e) {
             listener.closed(e.code().id() + ": " + e.getMessage());
@@ -142,12 +141,6 @@ public final class StreamConnector implements Connector {
             if (open != null) {
                 open.send(MessageCodec.kind(message), MessageCodec.payload(message));
             }
-        }
-
-        @Override
-        public long arrived() {
-            Stream open = stream;
-            return open == null ? 0 : open.framesRead();
         }
 
         @Override

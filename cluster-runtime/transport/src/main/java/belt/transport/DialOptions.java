@@ -37,8 +37,4 @@ public record DialOptions(
     public static DialOptions joining(InetSocketAddress manager, TokenCheck token) {
         return new DialOptions(manager, null, token, DEADLINE);
     }
-
-    public DialOptions within(Duration other) {
-        return new DialOptions(address, identity, trust, other);
-    }
 }

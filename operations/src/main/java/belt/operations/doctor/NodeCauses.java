@@ -160,20 +160,19 @@ record NodeCauses(List<ExaminedNode> nodes) {
                             List.of(node.name()),
                             node.name() + ": " + node.facts().engineProblem()));
         }
-        all.addAll(fullDisks(node.name(), node.facts().disks()));
-        return all;
-    }
-
-    static List<Finding> fullDisks(String node, List<NetworkFacts.Disk> disks) {
-        return disks.stream()
+        node.facts().disks().stream()
                 .filter(disk -> disk.freeBytes() < DISK_FLOOR_BYTES)
                 .map(disk ->
                         Finding.of(
                                 Cause.DISK_FULL,
-                                List.of(node),
+                                List.of(node.name()),
                                 "%s has %d MiB free for %s"
-                                        .formatted(node, disk.freeBytes() >> 20, disk.folder())))
-                .toList();
+                                        .formatted(
+                                                node.name(),
+                                                disk.freeBytes() >> 20,
+                                                disk.folder())))
+                .forEach(all::add);
+        return all;
     }
 
     static Cause cause(Difference difference) {

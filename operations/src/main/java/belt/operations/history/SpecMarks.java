@@ -7,26 +7,27 @@ import java.util.function.UnaryOperator;
 
 /// The labels that belt's commands put on a node or the cluster while they work. The history leaves them out, and
 /// undoing a change leaves them alone.
-final class SpecMarks {
-    private static final String PREFIX = "belt.";
-
-    private SpecMarks() {}
+///
+/// @param prefix how their names begin
+record SpecMarks(String prefix) {
+    static final SpecMarks NODE = new SpecMarks("belt.");
+    static final SpecMarks CLUSTER = new SpecMarks("belt.");
 
     /// A spec without them.
-    static JsonObject without(JsonObject spec) {
+    JsonObject without(JsonObject spec) {
         Map<String, String> labels = new LinkedHashMap<>(spec.textMap("Labels"));
-        labels.keySet().removeIf(each -> each.startsWith(PREFIX));
+        labels.keySet().removeIf(each -> each.startsWith(prefix));
         return JsonObject.of(spec.members()).put(labels, "Labels");
     }
 
     /// A change that neither sees nor loses them.
-    static UnaryOperator<JsonObject> around(UnaryOperator<JsonObject> change) {
+    UnaryOperator<JsonObject> around(UnaryOperator<JsonObject> change) {
         return spec -> {
             JsonObject changed = change.apply(without(spec));
             Map<String, String> labels = new LinkedHashMap<>(changed.textMap("Labels"));
             spec.textMap("Labels")
                     .forEach((name, value) -> {
-                        if (name.startsWith(PREFIX)) {
+                        if (name.startsWith(prefix)) {
                             labels.put(name, value);
                         }
                     });

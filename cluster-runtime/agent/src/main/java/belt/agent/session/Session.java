@@ -26,14 +26,9 @@ public final class Session implements AutoCloseable {
     /// Statuses are batched for this long: the steps of one start usually arrive as one.
     static final Duration WINDOW = Duration.ofMillis(10);
 
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
-
-    /// During an election a node stays with a manager and greets again: a handshake costs far more.
-    private static final Duration GREET_AGAIN = Duration.ofMillis(500);
-
-    /// After so many it believes a manager that names a leader that did not answer.
-    private static final int MAX_GREETINGS = 6;
 
     private static final int MAX_REDIRECTS = 3;
 
@@ -182,7 +177,7 @@ public final class Session implements AutoCloseable {
                 timer.after(backoff.next(random), this::connect);
                 return;
             }
-            attempt = new Attempt(next, managers.timeout(next));
+            attempt = new Attempt(next);
             current = attempt;
         } finally {
             lock.unlock();
@@ -218,29 +213,26 @@ public final class Session implements AutoCloseable {
     /// One attempt to connect to one manager, and the session if it succeeds. Events of earlier attempts are ignored.
     private final class Attempt implements LinkListener {
         private final ManagerAddress manager;
-        private final Duration limit;
         private @Nullable Link link;
         private boolean heard;
-        private int greetings;
         private boolean timedOut;
         private boolean welcomed;
         private final Heartbeat liveness = new Heartbeat();
         private Timer.@Nullable Planned beat;
 
-        Attempt(ManagerAddress manager, Duration limit) {
+        Attempt(ManagerAddress manager) {
             this.manager = manager;
-            this.limit = limit;
         }
 
         void begin() {
-            Timer.Planned timeout = timer.after(limit, this::giveUp);
+            Timer.Planned timeout = timer.after(CONNECT_TIMEOUT, this::giveUp);
             lock.lock();
             try {
                 beat = timeout;
             } finally {
                 lock.unlock();
             }
-            connector.connect(manager, limit.plusSeconds(1), this); // the timer above comes first
+            connector.connect(manager, this);
         }
 
         private void giveUp() {
@@ -250,13 +242,10 @@ public final class Session implements AutoCloseable {
                     return;
                 }
                 timedOut = true;
-                if (isCurrent()) {
-                    managers.timedOut(manager);
-                }
             } finally {
                 lock.unlock();
             }
-            end("no answer within " + limit.toSeconds() + " s");
+            end("no answer within " + CONNECT_TIMEOUT.toSeconds() + " s");
         }
 
         private boolean isCurrent() {
@@ -265,17 +254,12 @@ public final class Session implements AutoCloseable {
 
         @Override
         public void opened(Link opened) {
-            greet(opened);
-        }
-
-        private void greet(Link opened) {
             boolean wanted;
             lock.lock();
             try {
                 wanted = isCurrent();
                 if (wanted) {
                     link = opened;
-                    greetings++;
                     pending.clear(); // the greeting includes all of them
                 }
             } finally {
@@ -322,7 +306,6 @@ public final class Session implements AutoCloseable {
                 welcomed = true;
                 redirects = 0;
                 backoff.reset();
-                managers.resetTimeouts();
                 liveness.adopt(welcome.heartbeat());
                 plan();
                 if (!pending.isEmpty()) {
@@ -354,11 +337,6 @@ public final class Session implements AutoCloseable {
             boolean atOnce;
             lock.lock();
             try {
-                Link open = link;
-                if (open != null && !welcomed && isElection(redirect)) {
-                    timer.after(GREET_AGAIN, () -> greet(open));
-                    return;
-                }
                 redirects++;
                 atOnce = !redirect.managers().isEmpty() && redirects <= MAX_REDIRECTS;
                 if (!redirect.managers().isEmpty()) {
@@ -368,13 +346,6 @@ public final class Session implements AutoCloseable {
                 lock.unlock();
             }
             end("it is not the leader", atOnce);
-        }
-
-        /// Called under the lock.
-        private boolean isElection(Message.Redirect redirect) {
-            return greetings < MAX_GREETINGS
-                    && (redirect.managers().isEmpty()
-                            || managers.refused(redirect.managers().getFirst()));
         }
 
         private void adopt(Duration next) {
@@ -402,11 +373,8 @@ public final class Session implements AutoCloseable {
                 if (!isCurrent()) {
                     return;
                 }
-                to = link;
-                if (to != null) {
-                    liveness.arrived(to.arrived());
-                }
                 dead = liveness.isDead();
+                to = link;
                 plan();
             } finally {
                 lock.unlock();
@@ -420,14 +388,6 @@ public final class Session implements AutoCloseable {
 
         @Override
         public void closed(String why) {
-            lock.lock();
-            try {
-                if (isCurrent() && welcomed) { // it is still the leader, or refuses at once
-                    managers.prefer(manager);
-                }
-            } finally {
-                lock.unlock();
-            }
             end(why);
         }
 
@@ -449,7 +409,6 @@ public final class Session implements AutoCloseable {
                     managers.failed(manager);
                 }
                 pause = again ? Duration.ZERO : pause();
-
             } finally {
                 lock.unlock();
             }
@@ -465,7 +424,7 @@ public final class Session implements AutoCloseable {
 
         /// Called under the lock. Time spent waiting for a response counts towards the pause.
         private Duration pause() {
-            Duration pause = backoff.next(random).minus(timedOut ? limit : Duration.ZERO);
+            Duration pause = backoff.next(random).minus(timedOut ? CONNECT_TIMEOUT : Duration.ZERO);
             return pause.isPositive() ? pause : Duration.ZERO;
         }
 
