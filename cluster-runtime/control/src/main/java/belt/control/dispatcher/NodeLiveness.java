@@ -175,9 +175,8 @@ final class NodeLiveness {
             lastSeen.replaceAll((_, seen) -> seen + pause);
             lastArrival += pause;
         }
-        if (pause
-                > period.toNanos()) { // nodes may have given their sessions up, and come back as to
-            // a new leader
+        if (pause > period.toNanos()) {
+            // nodes may have given their sessions up, and come back as to a new leader
             awaited.addAll(lastSeen.keySet());
             lastArrival = nowNanos;
         }

@@ -56,15 +56,7 @@ class DispatcherTest {
         var cluster = new FakeCluster();
         Node node = cluster.join(Specs.node("node1"));
         var impatient = new DispatcherSettings(0, Duration.ofMillis(4), Duration.ofHours(1));
-        var managers = new ManagerDirectory(cluster.store, Optional::empty);
-        try (var dispatcher =
-                new Dispatcher(
-                        cluster.store,
-                        cluster.log,
-                        managers,
-                        new LogBroker(),
-                        impatient,
-                        InstantSource.system())) {
+        try (var dispatcher = dispatcher(cluster, impatient)) {
             dispatcher.start();
             var link = new Link(node);
             dispatcher.received(link, hello(node));
@@ -77,15 +69,7 @@ class DispatcherTest {
     void heartbeatsAreAnsweredWhileTheStoreIsBusy() throws Exception {
         var cluster = new FakeCluster();
         Node node = cluster.join(Specs.node("node1"));
-        var managers = new ManagerDirectory(cluster.store, Optional::empty);
-        try (var dispatcher =
-                new Dispatcher(
-                        cluster.store,
-                        cluster.log,
-                        managers,
-                        new LogBroker(),
-                        DispatcherSettings.DEFAULT,
-                        InstantSource.system())) {
+        try (var dispatcher = dispatcher(cluster, DispatcherSettings.DEFAULT)) {
             dispatcher.start();
             var link = new Link(node);
             dispatcher.received(link, hello(node));
@@ -100,6 +84,17 @@ class DispatcherTest {
                     })
                     .close();
         }
+    }
+
+    private static Dispatcher dispatcher(FakeCluster cluster, DispatcherSettings settings) {
+        var managers = new ManagerDirectory(cluster.store, Optional::empty);
+        return new Dispatcher(
+                cluster.store,
+                cluster.log,
+                managers,
+                new LogBroker(),
+                settings,
+                InstantSource.system());
     }
 
     private static Message hello(Node node) {
@@ -124,15 +119,7 @@ class DispatcherTest {
         Node late = cluster.join(Specs.withOperators(Specs.node("late")));
         var operators = new OperatorOps(cluster.store, cluster.log, cluster.clock);
         Instant now = cluster.clock.instant();
-        var managers = new ManagerDirectory(cluster.store, Optional::empty);
-        try (var dispatcher =
-                new Dispatcher(
-                        cluster.store,
-                        cluster.log,
-                        managers,
-                        new LogBroker(),
-                        DispatcherSettings.DEFAULT,
-                        InstantSource.system())) {
+        try (var dispatcher = dispatcher(cluster, DispatcherSettings.DEFAULT)) {
             dispatcher.start();
             var connected = new Link(early);
             dispatcher.received(connected, hello(early));
