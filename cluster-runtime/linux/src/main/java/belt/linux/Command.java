@@ -1,6 +1,7 @@
 package belt.linux;
 
 import belt.core.BeltException;
+import belt.core.Deadline;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,24 +17,30 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// One program to run, as data. Nothing happens before {@link #run}. The child sees the C locale, so that what it
-/// prints can be parsed; it inherits the network namespace of the calling platform thread ({@link NetNamespace#call}).
+/// prints can be parsed.
 ///
 /// @param arguments the program and its arguments; never a secret, since every user can read them
 /// @param stdin what the program reads; empty for nothing
 /// @param environment variables added to this process's
 /// @param directory its working directory; null for this process's
 /// @param deadline how long it may take until it is killed
+/// @param network its network namespace; null for this process's
+/// @param daemonizes whether it leaves a process behind, which may keep its output open
 public record Command(
         List<String> arguments,
         String stdin,
         Map<String, String> environment,
         @Nullable Path directory,
-        Duration deadline) {
+        Duration deadline,
+        @Nullable NetNamespace network,
+        boolean daemonizes) {
     /// The default time limit.
     private static final Duration USUAL = Duration.ofSeconds(30);
 
-    /// How long a program's output may stay open after its end, held by a remaining child process.
+    /// How long the output of a program that daemonizes is read after its end.
     private static final Duration DRAIN = Duration.ofSeconds(1);
+
+    private static final int NOT_FOUND = 127;
 
     public Command {
         arguments = List.copyOf(arguments);
@@ -52,25 +60,36 @@ public record Command(
     }
 
     public static Command of(List<String> arguments) {
-        return new Command(arguments, "", Map.of(), null, USUAL);
+        return new Command(arguments, "", Map.of(), null, USUAL, null, false);
     }
 
     public Command withStdin(String text) {
-        return new Command(arguments, text, environment, directory, deadline);
+        return new Command(arguments, text, environment, directory, deadline, network, daemonizes);
     }
 
     public Command withEnvironment(String name, String value) {
         var more = new HashMap<>(environment);
         more.put(name, value);
-        return new Command(arguments, stdin, more, directory, deadline);
+        return new Command(arguments, stdin, more, directory, deadline, network, daemonizes);
     }
 
     public Command in(Path folder) {
-        return new Command(arguments, stdin, environment, folder, deadline);
+        return new Command(arguments, stdin, environment, folder, deadline, network, daemonizes);
     }
 
     public Command within(Duration time) {
-        return new Command(arguments, stdin, environment, directory, time);
+        return new Command(arguments, stdin, environment, directory, time, network, daemonizes);
+    }
+
+    /// The same in a network namespace, entered by `nsenter`.
+    public Command in(NetNamespace namespace) {
+        return new Command(
+                arguments, stdin, environment, directory, deadline, namespace, daemonizes);
+    }
+
+    /// The same for a program that leaves a process behind. Its output may be incomplete.
+    public Command daemonizing() {
+        return new Command(arguments, stdin, environment, directory, deadline, network, true);
     }
 
     /// Runs the program and returns its result, whatever the exit status.
@@ -78,24 +97,51 @@ public record Command(
     /// @throws BeltException.OperationFailed if it could not be started or took too long
     /// @throws InterruptedException if the caller was interrupted; the program was killed
     public Result run() throws InterruptedException {
+        Deadline end = Deadline.in(deadline);
         Process process = start();
         var out = new Drain(process.getInputStream(), name() + " out");
         var err = new Drain(process.getErrorStream(), name() + " err");
         try {
             feed(process);
             if (!process.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new BeltException.OperationFailed(
-                                LinuxProblem.COMMAND_TIMEOUT,
-                                name() + " did not end within " + deadline.toSeconds() + " s")
-                        .withDetail(String.join(" ", arguments));
+                throw timeout();
             }
-            return new Result(process.exitValue(), out.text(), err.text());
+            // Callers conclude from missing lines, so a part of the output is no result.
+            Deadline read = daemonizes ? Deadline.in(DRAIN) : end;
+            if (!(out.awaitEnd(read) && err.awaitEnd(read)) && !daemonizes) {
+                throw timeout();
+            }
+            return entered(new Result(process.exitValue(), out.text(), err.text()));
         } finally {
             if (process.isAlive()) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();
             }
         }
+    }
+
+    private BeltException timeout() {
+        return new BeltException.OperationFailed(
+                        LinuxProblem.COMMAND_TIMEOUT,
+                        name() + " did not end within " + deadline.toSeconds() + " s")
+                .withDetail(String.join(" ", arguments));
+    }
+
+    /// Tells a failure of `nsenter` from one of the program.
+    private Result entered(Result result) {
+        if (network == null || result.succeeded() || !result.err().startsWith("nsenter: ")) {
+            return result;
+        }
+        throw result.exit() == NOT_FOUND
+                ? new BeltException.OperationFailed(
+                                LinuxProblem.COMMAND_MISSING, name() + " cannot be started")
+                        .withDetail(result.err())
+                : new BeltException.OperationFailed(
+                        LinuxProblem.NAMESPACE,
+                        "network namespace "
+                                + network.file()
+                                + " cannot be entered"
+                                + lastWords(result));
     }
 
     /// Runs the program and returns its output.
@@ -119,7 +165,13 @@ public record Command(
     }
 
     private Process start() {
-        var builder = new ProcessBuilder(arguments);
+        NetNamespace.requireOutside();
+        var line = new ArrayList<String>();
+        if (network != null) {
+            line.addAll(List.of("nsenter", "--net=" + network.file(), "--"));
+        }
+        line.addAll(arguments);
+        var builder = new ProcessBuilder(line);
         builder.environment().putAll(environment);
         builder.environment().put("LC_ALL", "C");
         if (directory != null) {
@@ -131,8 +183,9 @@ public record Command(
         try {
             return builder.start();
         } catch (IOException e) {
+            String program = network == null ? name() : "nsenter";
             throw new BeltException.OperationFailed(
-                            LinuxProblem.COMMAND_MISSING, name() + " cannot be started", e)
+                            LinuxProblem.COMMAND_MISSING, program + " cannot be started", e)
                     .withDetail(String.valueOf(e.getMessage()));
         }
     }
@@ -183,8 +236,11 @@ public record Command(
             }
         }
 
-        String text() throws InterruptedException {
-            thread.join(DRAIN);
+        boolean awaitEnd(Deadline end) throws InterruptedException {
+            return thread.join(end.left());
+        }
+
+        String text() {
             synchronized (bytes) {
                 return bytes.toString(StandardCharsets.UTF_8);
             }

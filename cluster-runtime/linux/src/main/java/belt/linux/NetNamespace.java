@@ -13,6 +13,8 @@ import java.util.concurrent.FutureTask;
 /// @param file `/run/netns/NAME`, or `/proc/PID/ns/net`
 public record NetNamespace(Path file) {
     private static final Path NAMED = Path.of("/run/netns");
+    private static final NetNamespace OWN = new NetNamespace(Path.of("/proc/self/ns/net"));
+    private static final ScopedValue<NetNamespace> ENTERED = ScopedValue.newInstance();
 
     /// The namespace with this name in `ip netns`.
     public static NetNamespace named(String name) {
@@ -28,22 +30,27 @@ public record NetNamespace(Path file) {
     public boolean exists() {
         try {
             return Files.getAttribute(file, "unix:dev")
-                    .equals(Files.getAttribute(Path.of("/proc/self/ns/net"), "unix:dev"));
+                    .equals(Files.getAttribute(OWN.file(), "unix:dev"));
         } catch (IOException e) {
             return false;
         }
     }
 
-    /// Runs work in the namespace, on a new platform thread that ends afterwards; programs started by the work run in
-    /// it too. Never uses the caller's thread: setns on a virtual thread would move its carrier, and with it every
-    /// later virtual thread.
+    /// Makes system calls in the namespace, on a platform thread of its own: opens sockets, reads and writes settings.
+    ///
+    /// A new thread inherits the namespace of the one that starts it, and the JDK starts a carrier on any thread that
+    /// starts or wakes a virtual thread. So the work may do neither, and may run no program: see {@link Command#in}.
     ///
     /// @throws BeltException.OperationFailed if the namespace cannot be entered
     public <T> T call(Callable<T> work) throws InterruptedException {
         var task =
                 new FutureTask<>(() -> {
                     enter();
-                    return work.call();
+                    try {
+                        return ScopedValue.where(ENTERED, this).call(work::call);
+                    } finally {
+                        OWN.enter(); // before the caller is woken
+                    }
                 });
         Thread thread = Thread.ofPlatform().name("netns " + file.getFileName()).start(task);
         try {
@@ -59,6 +66,13 @@ public record NetNamespace(Path file) {
                         throw new BeltException.OperationFailed(
                                 LinuxProblem.NAMESPACE, "work in " + file + " failed", e);
             }
+        }
+    }
+
+    /// @throws IllegalStateException within {@link #call}
+    static void requireOutside() {
+        if (ENTERED.isBound()) {
+            throw new IllegalStateException("a program is started within " + ENTERED.get().file());
         }
     }
 

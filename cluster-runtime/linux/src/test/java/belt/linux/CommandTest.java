@@ -55,7 +55,22 @@ class CommandTest {
     @Test
     void doesNotWaitForAChildThatKeepsTheOutputOpen() throws InterruptedException {
         long start = System.nanoTime();
-        assertThat(Command.of("sh", "-c", "sleep 20 & echo done").output()).isEqualTo("done\n");
+        assertThat(Command.of("sh", "-c", "sleep 20 & echo done").daemonizing().output())
+                .isEqualTo("done\n");
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(15));
+    }
+
+    @Test
+    void waitsForAllOfTheOutput() throws InterruptedException {
+        assertThat(Command.of("sh", "-c", "(sleep 1.5; echo late) & echo early").output())
+                .isEqualTo("early\nlate\n");
+    }
+
+    @Test
+    void aPartOfTheOutputIsNoResult() {
+        Command command =
+                Command.of("sh", "-c", "sleep 20 & echo early").within(Duration.ofMillis(300));
+        assertThatThrownBy(command::run)
+                .hasFieldOrPropertyWithValue("code", LinuxProblem.COMMAND_TIMEOUT);
     }
 }

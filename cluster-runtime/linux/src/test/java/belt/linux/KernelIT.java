@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
@@ -48,15 +50,33 @@ class KernelIT {
     @Test
     void workInANamespaceAndItsChildrenSeeNothingElse() throws InterruptedException {
         Command.of("ip", "netns", "add", NAME).output();
-        String inside =
-                NetNamespace.named(NAME).call(() -> Command.of("ip", "-o", "link").output());
+        String inside = Command.of("ip", "-o", "link").in(NetNamespace.named(NAME)).output();
         assertThat(inside.lines()).hasSizeLessThan(10).first().asString().contains("lo:");
         Command.of("ip", "-n", NAME, "link", "add", "only-here", "type", "bridge").output();
-        assertThat(NetNamespace.named(NAME).call(() -> Command.of("ip", "link").output()))
+        assertThat(Command.of("ip", "link").in(NetNamespace.named(NAME)).output())
                 .contains("only-here");
         assertThat(Command.of("ip", "link").output())
                 .as("neither this thread nor a carrier was moved")
                 .doesNotContain("only-here");
+    }
+
+    /// A carrier in the namespace would take any virtual thread there, with its sockets and programs.
+    @Test
+    void noThreadStaysInANamespace() throws Exception {
+        Command.of("ip", "netns", "add", NAME).output();
+        NetNamespace namespace = NetNamespace.named(NAME);
+        Command program = Command.of("sleep", "0.05").in(namespace);
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Callable<String> work = () -> namespace.call(() -> "") + program.output();
+            for (Future<String> each : threads.invokeAll(Collections.nCopies(40, work))) {
+                each.get();
+            }
+        }
+        String inode = "net:[" + Files.getAttribute(namespace.file(), "unix:ino") + "]";
+        String list = "readlink /proc/" + ProcessHandle.current().pid() + "/task/*/ns/net";
+        assertThat(Command.of("sh", "-c", list).run().out()).contains("net:").doesNotContain(inode);
+        assertThatThrownBy(() -> namespace.call(() -> Command.of("true").run()))
+                .hasRootCauseInstanceOf(IllegalStateException.class);
     }
 
     @Test
@@ -89,11 +109,15 @@ class KernelIT {
     @Test
     void passesFailuresOfTheWorkOnAndNamesAMissingNamespace() throws InterruptedException {
         Command.of("ip", "netns", "add", NAME).output();
-        assertThatThrownBy(() -> NetNamespace.named(NAME).call(() -> Command.of("false").output()))
+        assertThatThrownBy(() -> Command.of("false").in(NetNamespace.named(NAME)).output())
                 .isInstanceOf(BeltException.OperationFailed.class)
                 .hasMessageStartingWith("false ended");
         assertThatThrownBy(() -> NetNamespace.named("no-such").call(() -> 1))
                 .hasMessageContaining("/run/netns/no-such cannot be entered");
+        assertThatThrownBy(() -> Command.of("true").in(NetNamespace.named("no-such")).run())
+                .hasMessageContaining("/run/netns/no-such cannot be entered");
+        assertThatThrownBy(() -> Command.of("no-such").in(NetNamespace.named(NAME)).run())
+                .hasMessage("no-such cannot be started");
         assertThat(NetNamespace.of(ProcessHandle.current().pid()).exists()).isTrue();
     }
 

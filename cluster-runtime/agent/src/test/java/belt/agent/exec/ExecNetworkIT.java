@@ -135,7 +135,7 @@ class ExecNetworkIT {
     /// Everything that a process could leave behind in the node's namespace, and all namespaces.
     private static String state() throws InterruptedException {
         String[] all = {"sh", "-c", "ip -br link; ip -br addr; ip route; nft list tables"};
-        return NetNamespace.named(HOST).call(() -> Command.of(all).output())
+        return Command.of(all).in(NetNamespace.named(HOST)).output()
                 + Command.of("sh", "-c", "ls /run/netns | grep '^" + HOST + "'").output();
     }
 

@@ -1,7 +1,6 @@
 package belt.overlay.diagnosis;
 
 import belt.api.Message.NetworkDelivery;
-import belt.linux.Command;
 import belt.linux.HostRoutes;
 import belt.linux.Sysctl;
 import belt.model.Network.Subnet;
@@ -83,6 +82,12 @@ public record HostFacts(
                         .mapToInt(each -> NetworkNamespaces.outerMtu(each.network()))
                         .max()
                         .orElse(USUAL_MTU);
+        String sockets =
+                host.command(Host.NODE, "ss", "-Hulnp", "sport", "=", ":" + port).run().out();
+        String table =
+                host.command(Host.NODE, "ip", "-s", "ntable", "show", "name", "arp_cache")
+                        .run()
+                        .out();
         return host.in(
                 Host.NODE,
                 () ->
@@ -90,21 +95,9 @@ public record HostFacts(
                                 ownAddresses(),
                                 port,
                                 mtu,
-                                holder(
-                                        Command.of("ss", "-Hulnp", "sport", "=", ":" + port)
-                                                .run()
-                                                .out()),
+                                holder(sockets),
                                 connections(Sysctl.own()),
-                                neighbours(
-                                        Command.of(
-                                                        "ip",
-                                                        "-s",
-                                                        "ntable",
-                                                        "show",
-                                                        "name",
-                                                        "arp_cache")
-                                                .run()
-                                                .out()),
+                                neighbours(table),
                                 overlaps(networks, HostRoutes.read(OUR_DEVICES)),
                                 inspection.differences()));
     }

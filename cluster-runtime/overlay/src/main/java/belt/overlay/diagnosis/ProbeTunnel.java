@@ -57,7 +57,7 @@ record ProbeTunnel(Host host, ProbeOrder order, Tunnel state, String error) {
     }
 
     private static String run(Host host, String place, String command) throws InterruptedException {
-        Command.Result result = host.in(place, () -> Command.of(command.split(" ")).run());
+        Command.Result result = host.command(place, command.split(" ")).run();
         return result.succeeded()
                 ? ""
                 : result.err()
@@ -118,14 +118,15 @@ record ProbeTunnel(Host host, ProbeOrder order, Tunnel state, String error) {
 
     private static void remove(Host host) throws InterruptedException {
         String place = host.place(NAMESPACE);
-        if (host.in(Host.NODE, () -> Command.of("ip", "netns", "list").run())
+        if (host.command(Host.NODE, "ip", "netns", "list")
+                .run()
                 .out()
                 .lines()
                 .anyMatch(line -> line.split(" ")[0].equals(place))) {
             Command.of("ip", "-n", place, "link", "del", DEVICE).run();
             Command.of("ip", "netns", "del", place).run();
         }
-        host.in(Host.NODE, () -> Command.of("ip", "link", "del", DEVICE).run());
+        host.command(Host.NODE, "ip", "link", "del", DEVICE).run();
     }
 
     void remove() throws InterruptedException {

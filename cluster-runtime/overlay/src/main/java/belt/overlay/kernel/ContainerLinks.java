@@ -2,7 +2,6 @@ package belt.overlay.kernel;
 
 import belt.api.Message.NetworkDelivery;
 import belt.core.BeltException;
-import belt.linux.Command;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -73,9 +72,7 @@ final class ContainerLinks {
     /// Removes a pair, wherever its other end is.
     void detach(String place, String endpoint) throws InterruptedException {
         if (host.namespace(place).exists()) {
-            host.in(
-                    place,
-                    () -> Command.of("ip", "link", "del", "dev", name(PORT, endpoint)).run());
+            host.command(place, "ip", "link", "del", "dev", name(PORT, endpoint)).run();
         }
     }
 
@@ -92,7 +89,7 @@ final class ContainerLinks {
                 .forEach(found::add);
         List<String> left = found.stream().filter(waiting::contains).toList();
         for (String name : left) {
-            host.in(Host.NODE, () -> Command.of("ip", "link", "del", "dev", name).run());
+            host.command(Host.NODE, "ip", "link", "del", "dev", name).run();
         }
         waiting = found;
         return left.size();

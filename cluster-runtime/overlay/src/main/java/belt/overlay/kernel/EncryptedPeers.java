@@ -21,9 +21,7 @@ public record EncryptedPeers(String place, Set<String> addresses) {
         }
         // each line: the peer's key, and its address with the length of the prefix
         Command.Result shown =
-                host.in(
-                        place,
-                        () -> Command.of("wg", "show", Tunnel.link(host), "allowed-ips").run());
+                host.command(place, "wg", "show", Tunnel.link(host), "allowed-ips").run();
         return new EncryptedPeers(
                 place,
                 shown.out()

@@ -47,7 +47,7 @@ record ForwardRules(Host host, List<String> programs, List<List<String>> rules) 
         var all = new ArrayList<KernelDifference>();
         for (String program : programs) {
             String[] list = {"env", program, "-w", "-S", "FORWARD"};
-            Command.Result listing = host.in(Host.NODE, () -> Command.of(list).run());
+            Command.Result listing = host.command(Host.NODE, list).run();
             if (!listing.succeeded()) {
                 continue; // a node without iptables has no such rules either
             }
@@ -97,6 +97,6 @@ record ForwardRules(Host host, List<String> programs, List<List<String>> rules) 
             throws InterruptedException {
         var line = new ArrayList<>(List.of("env", program, "-w", verb)); // status 127 if missing
         line.addAll(rule);
-        return host.in(Host.NODE, () -> Command.of(line).run()).succeeded();
+        return host.command(Host.NODE, line).run().succeeded();
     }
 }

@@ -39,9 +39,24 @@ public record Host(
         return NetNamespace.named(place);
     }
 
-    /// Runs work in a place.
+    private @Nullable NetNamespace toEnter(String place) {
+        return place.equals(NODE) ? network : namespace(place);
+    }
+
+    /// A program that runs in a place.
+    public Command command(String place, String... arguments) {
+        return command(place, List.of(arguments));
+    }
+
+    /// A program that runs in a place.
+    public Command command(String place, List<String> arguments) {
+        NetNamespace inside = toEnter(place);
+        return inside == null ? Command.of(arguments) : Command.of(arguments).in(inside);
+    }
+
+    /// Makes system calls in a place, as {@link NetNamespace#call} does.
     public <T> T in(String place, Callable<T> work) throws InterruptedException {
-        NetNamespace inside = place.equals(NODE) ? network : namespace(place);
+        NetNamespace inside = toEnter(place);
         if (inside != null) {
             return inside.call(work);
         }
@@ -57,7 +72,7 @@ public record Host(
 
     /// The output of a program that runs in a place.
     String output(String place, String... arguments) throws InterruptedException {
-        return in(place, () -> Command.of(arguments).output());
+        return command(place, arguments).output();
     }
 
     /// Runs `ip` or `bridge` commands in one batch, continuing after failures.
@@ -67,7 +82,7 @@ public record Host(
             throws InterruptedException {
         if (!lines.isEmpty()) {
             String text = lines.stream().collect(Collectors.joining("\n", "", "\n"));
-            in(place, () -> Command.of(program, "-force", "-batch", "-").withStdin(text).output());
+            command(place, program, "-force", "-batch", "-").withStdin(text).output();
         }
     }
 
@@ -78,8 +93,7 @@ public record Host(
         if (transaction.isEmpty()) {
             return;
         }
-        Command.Result result =
-                in(place, () -> Command.of("nft", "-f", "-").withStdin(transaction).run());
+        Command.Result result = command(place, "nft", "-f", "-").withStdin(transaction).run();
         if (!result.succeeded()) {
             throw new BeltException.OperationFailed(
                             OverlayProblem.KERNEL,

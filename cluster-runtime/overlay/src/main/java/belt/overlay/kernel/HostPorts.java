@@ -1,6 +1,5 @@
 package belt.overlay.kernel;
 
-import belt.linux.Command;
 import belt.linux.Sysctl;
 import java.util.List;
 import java.util.Locale;
@@ -75,7 +74,7 @@ final class HostPorts {
 
     private String listing() throws InterruptedException {
         String[] list = {"nft", "-s", "list", "table", "ip", TABLE};
-        return host.in(Host.NODE, () -> Command.of(list).run()).out();
+        return host.command(Host.NODE, list).run().out();
     }
 
     static String text(List<HostLink> links) {

@@ -33,7 +33,7 @@ final class KernelReader {
     private void readRoutes(Map<KernelEntry, String> found) throws InterruptedException {
         for (String family : List.of("-4", "-6")) {
             String[] ip = {"ip", family, "route", "show", "dev", MeshRules.NODE_LINK};
-            Command.Result routes = host.in(Host.NODE, () -> Command.of(ip).run());
+            Command.Result routes = host.command(Host.NODE, ip).run();
             routes.out()
                     .lines()
                     .filter(line -> line.contains(" via "))
@@ -56,10 +56,7 @@ final class KernelReader {
                 addr show dev br0
                 link show dev br0
                 """;
-        String lines =
-                host.in(
-                        place,
-                        () -> Command.of("ip", "-o", "-batch", "-").withStdin(show).output());
+        String lines = host.command(place, "ip", "-o", "-batch", "-").withStdin(show).output();
         lines.lines()
                 .map(line -> List.of(line.strip().split("[\\s\\\\]+")))
                 .forEach(words -> link(place, words, found));

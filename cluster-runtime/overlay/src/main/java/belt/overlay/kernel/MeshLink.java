@@ -1,7 +1,6 @@
 package belt.overlay.kernel;
 
 import belt.api.Message.NetworkDelivery;
-import belt.linux.Command;
 import belt.linux.Sysctl;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +15,7 @@ record MeshLink(Host host, NetworkDelivery ingress) {
         int mtu = NetworkNamespaces.mtu(ingress.network(), host);
         String link = MeshRules.NODE_LINK;
         String peer = MeshRules.INGRESS_LINK;
-        host.in(Host.NODE, () -> Command.of("ip", "link", "del", link).run());
+        host.command(Host.NODE, "ip", "link", "del", link).run();
         var outside = new ArrayList<String>();
         var inside = new ArrayList<String>();
         outside.add(
@@ -60,7 +59,7 @@ record MeshLink(Host host, NetworkDelivery ingress) {
     }
 
     private String show(String place, String... command) throws InterruptedException {
-        return host.in(place, () -> Command.of(command).run()).out();
+        return host.command(place, command).run().out();
     }
 
     /// The node's settings that the pair needs.
@@ -142,7 +141,7 @@ record MeshLink(Host host, NetworkDelivery ingress) {
 
     /// Reverts all changes to the node's own namespace.
     void close() throws InterruptedException {
-        host.in(Host.NODE, () -> Command.of("ip", "link", "del", MeshRules.NODE_LINK).run());
+        host.command(Host.NODE, "ip", "link", "del", MeshRules.NODE_LINK).run();
         var text = new StringBuilder();
         for (String family : DesiredState.families(ingress)) {
             text.append("add table " + family + " belt\ndelete table " + family + " belt\n");

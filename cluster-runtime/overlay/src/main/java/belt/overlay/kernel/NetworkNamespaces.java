@@ -110,6 +110,7 @@ public final class NetworkNamespaces {
         if (stands(delivery, signature, links)) {
             return !named;
         }
+        loadBridgeFilter();
         host.in(place, () -> settings(delivery));
         if (!has(links, ": vx0") || !has(links, ": br0: ", "alias " + signature)) {
             addVxlan(delivery, place); // interrupts connections
@@ -127,12 +128,9 @@ public final class NetworkNamespaces {
 
     /// Lines of `ip -o`: the bridge's addresses, then all links.
     private List<String> links(String place) throws InterruptedException {
-        return host.in(
-                        place,
-                        () ->
-                                Command.of("ip", "-o", "-force", "-batch", "-")
-                                        .withStdin("addr show dev br0\nlink show\n")
-                                        .run())
+        return host.command(place, "ip", "-o", "-force", "-batch", "-")
+                .withStdin("addr show dev br0\nlink show\n")
+                .run()
                 .out()
                 .lines()
                 .toList();
@@ -176,11 +174,14 @@ public final class NetworkNamespaces {
         return subnet.gateway() + "/" + Cidr.parse(subnet.range()).prefix();
     }
 
-    private static boolean settings(NetworkDelivery delivery) throws InterruptedException {
-        var sysctl = Sysctl.own();
-        if (sysctl.find("net.bridge.bridge-nf-call-iptables").isEmpty()) {
+    private static void loadBridgeFilter() throws InterruptedException {
+        if (Sysctl.own().find("net.bridge.bridge-nf-call-iptables").isEmpty()) {
             Command.of("modprobe", "br_netfilter").run();
         }
+    }
+
+    private static boolean settings(NetworkDelivery delivery) {
+        var sysctl = Sysctl.own();
         if (sysctl.find("net.bridge.bridge-nf-call-iptables").isEmpty()) {
             throw new BeltException.OperationFailed(
                     OverlayProblem.NO_BRIDGE_FILTER,
@@ -205,11 +206,11 @@ public final class NetworkNamespaces {
     /// Created in the namespace that keeps sending its frames after the move: the node's, or the tunnel's, from which
     /// nothing leaves in the clear.
     private void addVxlan(NetworkDelivery delivery, String place) throws InterruptedException {
-        host.in(place, () -> Command.of("ip", "link", "del", "vx0").run());
+        host.command(place, "ip", "link", "del", "vx0").run();
         String passing = "bvx" + delivery.network().vni();
         String sender =
                 delivery.network().spec().encrypted() ? host.place(Tunnel.PLACE) : Host.NODE;
-        host.in(sender, () -> Command.of("ip", "link", "del", passing).run());
+        host.command(sender, "ip", "link", "del", passing).run();
         host.batch(
                 sender,
                 "ip",
@@ -255,8 +256,8 @@ public final class NetworkNamespaces {
         letGo(place);
         if (host.namespace(place).exists()) {
             // removed at once, since the namespace may be held open for a while
-            host.in(place, () -> Command.of("ip", "link", "del", "vx0").run());
-            host.in(place, () -> Command.of("ip", "link", "del", MeshRules.INGRESS_LINK).run());
+            host.command(place, "ip", "link", "del", "vx0").run();
+            host.command(place, "ip", "link", "del", MeshRules.INGRESS_LINK).run();
         }
         Command.of("ip", "netns", "del", place).run();
     }

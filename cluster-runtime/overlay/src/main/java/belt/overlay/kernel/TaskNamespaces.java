@@ -208,7 +208,7 @@ final class TaskNamespaces {
             for (String line : host.output(place, "ip", "-o", "link").lines().toList()) {
                 String name = line.split("[:@]")[1].strip();
                 if (!name.equals("lo")) {
-                    host.in(place, () -> Command.of("ip", "link", "del", "dev", name).run());
+                    host.command(place, "ip", "link", "del", "dev", name).run();
                 }
             }
             Command.of("ip", "netns", "del", place).run();

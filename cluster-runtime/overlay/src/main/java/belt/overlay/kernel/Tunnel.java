@@ -106,7 +106,7 @@ final class Tunnel {
         }
         String lines = "addr show dev " + link + "\nlink show dev " + link + "\n";
         Command.Result state =
-                host.in(place, () -> Command.of("ip", "-o", "-batch", "-").withStdin(lines).run());
+                host.command(place, "ip", "-o", "-batch", "-").withStdin(lines).run();
         return state.succeeded()
                 && state.out().contains(",UP")
                 && state.out().contains(" " + Cidr.canonical(host.address()) + "/")
@@ -119,16 +119,13 @@ final class Tunnel {
     }
 
     private void create() throws InterruptedException {
-        host.in(place, () -> Command.of("ip", "link", "del", link).run());
-        host.in(Host.NODE, () -> Command.of("ip", "link", "del", link).run());
+        host.command(place, "ip", "link", "del", link).run();
+        host.command(Host.NODE, "ip", "link", "del", link).run();
         // its encrypted packets keep travelling in the namespace where it is created
         boolean kernel =
-                host.in(
-                        Host.NODE,
-                        () ->
-                                Command.of("ip", "link", "add", "name", link, "type", "wireguard")
-                                        .run()
-                                        .succeeded());
+                host.command(Host.NODE, "ip", "link", "add", "name", link, "type", "wireguard")
+                        .run()
+                        .succeeded();
         if (!kernel) {
             createInUserSpace();
         }
@@ -139,19 +136,17 @@ final class Tunnel {
     /// The process outlives beltd, and ends with its interface.
     private void createInUserSpace() throws InterruptedException {
         Command start =
-                Command.of("setsid", "wireguard-go", link)
+                host.command(Host.NODE, "setsid", "wireguard-go", link)
+                        .daemonizing()
                         .withEnvironment("LOG_LEVEL", "silent")
                         .in(Path.of("/"));
         try {
             // a former process releases its socket some moments after its interface is gone
-            host.in(
-                    Host.NODE,
-                    () ->
-                            Deadline.in(FORMER_ENDS).await(PAUSE, () -> start.run().succeeded())
-                                    ? ""
-                                    : start.output());
+            if (!Deadline.in(FORMER_ENDS).await(PAUSE, () -> start.run().succeeded())) {
+                start.output();
+            }
             // answered once the process has found its interface, which it could not after the move
-            host.in(Host.NODE, () -> Command.of("wg", "show", link).output());
+            host.command(Host.NODE, "wg", "show", link).output();
         } catch (BeltException e) {
             throw new BeltException.OperationFailed(
                     OverlayProblem.NO_WIREGUARD,
@@ -204,12 +199,9 @@ final class Tunnel {
                     text.append("\nEndpoint = ").append(outer).append(':').append(PORT);
                     text.append("\nAllowedIPs = ").append(single(address)).append('\n');
                 });
-        host.in(
-                place,
-                () ->
-                        Command.of("wg", "syncconf", link, "/dev/stdin")
-                                .withStdin(text.toString())
-                                .output());
+        host.command(place, "wg", "syncconf", link, "/dev/stdin")
+                .withStdin(text.toString())
+                .output();
         keys.used(own);
     }
 
@@ -218,7 +210,7 @@ final class Tunnel {
     }
 
     private boolean isConfigured(TunnelPeers peers) throws InterruptedException {
-        Command.Result dump = host.in(place, () -> Command.of("wg", "show", link, "dump").run());
+        Command.Result dump = host.command(place, "wg", "show", link, "dump").run();
         if (!dump.succeeded() || dump.out().isEmpty()) {
             return false;
         }
@@ -237,7 +229,7 @@ final class Tunnel {
     private void close() throws InterruptedException {
         letGo();
         if (host.namespace(place).exists()) {
-            host.in(place, () -> Command.of("ip", "link", "del", link).run());
+            host.command(place, "ip", "link", "del", link).run();
             Command.of("ip", "netns", "del", place).run();
         }
     }

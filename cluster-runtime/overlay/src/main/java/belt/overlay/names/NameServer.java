@@ -71,25 +71,33 @@ public final class NameServer implements AutoCloseable {
     /// Starts serving a network, whose namespace already has its gateway addresses.
     public void open(Network network, NetNamespace namespace) throws InterruptedException {
         close(network.id());
-        List<Closeable> opened =
+        List<Sockets> bound =
                 namespace.call(() -> {
-                    var all = new ArrayList<Closeable>();
+                    var all = new ArrayList<Sockets>();
                     for (Network.Subnet subnet : network.subnets()) {
-                        all.addAll(listen(network.id(), InetAddress.getByName(subnet.gateway())));
+                        all.add(bindWhenFree(InetAddress.getByName(subnet.gateway())));
                     }
                     return all;
                 });
-        sockets.put(network.id(), opened);
+        sockets.put(
+                network.id(),
+                bound.stream().flatMap(each -> serve(network.id(), each).stream()).toList());
     }
 
-    /// Listens on one address of the caller's network namespace. A socket that was closed just now keeps its port until
-    /// the thread that read from it has woken up.
+    private record Sockets(DatagramSocket datagrams, ServerSocket streams) {}
+
+    /// Serves a network on an address of this process's namespace.
     List<Closeable> listen(String network, InetAddress address)
             throws IOException, InterruptedException {
+        return serve(network, bindWhenFree(address));
+    }
+
+    /// A socket that was closed just now keeps its port until the thread that read from it has woken up.
+    private Sockets bindWhenFree(InetAddress address) throws IOException, InterruptedException {
         Deadline deadline = Deadline.in(RELEASE);
         while (true) {
             try {
-                return bind(network, address);
+                return bind(address);
             } catch (BindException e) {
                 if (!deadline.pause(Duration.ofMillis(10))) {
                     throw e;
@@ -98,7 +106,7 @@ public final class NameServer implements AutoCloseable {
         }
     }
 
-    private List<Closeable> bind(String network, InetAddress address) throws IOException {
+    private Sockets bind(InetAddress address) throws IOException {
         var datagrams = new DatagramSocket(new InetSocketAddress(address, port));
         var streams = new ServerSocket();
         try {
@@ -109,7 +117,13 @@ public final class NameServer implements AutoCloseable {
             streams.close();
             throw e;
         }
-        String name = "names " + address.getHostAddress();
+        return new Sockets(datagrams, streams);
+    }
+
+    private List<Closeable> serve(String network, Sockets bound) {
+        DatagramSocket datagrams = bound.datagrams();
+        ServerSocket streams = bound.streams();
+        String name = "names " + streams.getInetAddress().getHostAddress();
         Thread.ofVirtual().name(name).start(() -> serveDatagrams(network, datagrams));
         Thread.ofVirtual().name(name).start(() -> serveStreams(network, streams));
         return List.of(datagrams, streams);

@@ -285,7 +285,7 @@ class EncryptedNetworkIT {
         var probe = new PathProbe(host(1));
         assertThat(probe.run(order).peers()).extracting(Heard::encrypted).containsExactly(true);
         String rule = "iptables -A INPUT -p udp --dport " + Tunnel.PORT + " -j DROP";
-        Lab.in(nodes.get(1), () -> Command.of(rule.split(" ")).output());
+        Lab.command(nodes.get(1), rule.split(" ")).output();
         assertThat(probe.run(order).peers()).extracting(Heard::encrypted).containsExactly(false);
     }
 

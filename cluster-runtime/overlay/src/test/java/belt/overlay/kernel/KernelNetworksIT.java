@@ -48,7 +48,7 @@ class KernelNetworksIT {
                     assertThat(Lab.ask(client, "fd50::" + node + k, 80))
                             .startsWith("s" + node + k + " ");
                     String[] ping = {"busybox", "ping", "-c1", "-W2", address};
-                    assertThat(Lab.in(client, () -> Command.of(ping).run()).exit()).isZero();
+                    assertThat(Lab.command(client, ping).run().exit()).isZero();
                 }
             }
         }

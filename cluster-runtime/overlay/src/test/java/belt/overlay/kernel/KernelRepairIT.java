@@ -83,7 +83,7 @@ class KernelRepairIT {
                     default -> cluster.nodes.getFirst();
                 };
         String command = damage.substring(colon + 2).replace("NAMESPACE", shop);
-        Lab.in(place, () -> Command.of(command.split(" ")).output());
+        Lab.command(place, command.split(" ")).output();
         TwoNodes.dropForwarded(cluster.nodes.getFirst());
         assertThat(first.inspect().differences())
                 .extracting(KernelDifference::kind)
@@ -114,7 +114,7 @@ class KernelRepairIT {
                 .containsEntry("10.60.0.12", TaskKnock.Answer.ACCEPTS);
         assertThat(diagnosis.paths().tryPath(Tables.INGRESS, "10.60.0.21")).isTrue();
 
-        Lab.in(shop, () -> Command.of("ip", "neigh", "del", "10.50.0.21", "dev", "vx0").output());
+        Lab.command(shop, "ip", "neigh", "del", "10.50.0.21", "dev", "vx0").output();
         assertThat(states(diagnosis.forwarding(Tables.WEB)))
                 .containsOnlyOnce(State.MISSING)
                 .contains(State.PRESENT);
@@ -157,11 +157,7 @@ class KernelRepairIT {
     @Test
     void anUnconnectedPortIsConnectedWithoutInterruption() throws Exception {
         String port = "bps99012345678";
-        Lab.in(
-                shop,
-                () ->
-                        Command.of("ip", "link", "add", port, "type", "veth", "peer", "other")
-                                .output());
+        Lab.command(shop, "ip", "link", "add", port, "type", "veth", "peer", "other").output();
         try (Socket inside = Lab.connect(cluster.at("s11"), "10.50.0.21", 7)) {
             String before = vxlan();
             assertThat(cluster.networks.getFirst().reconcile()).isPositive();

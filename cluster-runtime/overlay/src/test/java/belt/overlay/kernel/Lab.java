@@ -265,4 +265,14 @@ final class Lab {
             Command.of("ip", "netns", "del", name).run();
         }
     }
+
+    /// A program that runs in a named namespace.
+    public static Command command(String namespace, String... arguments) {
+        return command(namespace, List.of(arguments));
+    }
+
+    /// A program that runs in a named namespace.
+    public static Command command(String namespace, List<String> arguments) {
+        return Command.of(arguments).in(NetNamespace.named(namespace));
+    }
 }

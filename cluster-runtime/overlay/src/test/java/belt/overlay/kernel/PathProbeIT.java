@@ -66,7 +66,7 @@ class PathProbeIT {
     }
 
     private void run(int node, String command) throws InterruptedException {
-        Lab.in(hosts.get(node - 1), () -> Command.of(command.split(" ")).output());
+        Lab.command(hosts.get(node - 1), command.split(" ")).output();
     }
 
     private static Fanout.Job<ProbeReport> probe(int node) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
-import belt.linux.Command;
 import belt.linux.NetNamespace;
 import belt.model.NetworkAttachment;
 import belt.model.Protocol;
@@ -76,7 +75,7 @@ class TaskNetworksIT {
         assertThatThrownBy(() -> here.join(rival)).hasMessageContaining("port 9080/tcp");
         assertThat(Lab.ask(name, "10.9.0.100", 80)).isEqualTo("cl 10.9.0.1");
 
-        Lab.in(cluster.nodes.getFirst(), () -> Command.of("nft", "flush", "ruleset").output());
+        Lab.command(cluster.nodes.getFirst(), "nft", "flush", "ruleset").output();
         TwoNodes.dropForwarded(cluster.nodes.getFirst());
         assertThat(first.reconcile()).isPositive();
         hostPortsAnswer(name);

@@ -74,21 +74,19 @@ final class TwoNodes {
     /// Sets the forwarding policy to drop, as the engine does.
     static void dropForwarded(String host) throws InterruptedException {
         for (String program : List.of("iptables", "ip6tables")) {
-            Lab.in(host, () -> Command.of(program, "-P", "FORWARD", "DROP").output());
+            Lab.command(host, program, "-P", "FORWARD", "DROP").output();
         }
     }
 
     /// Everything that the networks could leave behind in a node's own namespace.
     private static String state(String host) throws InterruptedException {
-        return Lab.in(
-                host,
-                () ->
-                        Command.of(
-                                        "sh",
-                                        "-c",
-                                        "ip -br link; ip -br addr; ip route; ip -6 route; ip rule;"
-                                                + " nft -s list ruleset")
-                                .output());
+        return Lab.command(
+                        host,
+                        "sh",
+                        "-c",
+                        "ip -br link; ip -br addr; ip route; ip -6 route; ip rule;"
+                                + " nft -s list ruleset")
+                .output();
     }
 
     static Host host(int node) {
@@ -159,7 +157,7 @@ final class TwoNodes {
         String[] others = {
             "bridge", "fdb", "append", "00:00:00:00:00:00", "dev", "hand", "dst", peer
         };
-        Lab.in(middle, () -> Command.of(others).output());
+        Lab.command(middle, others).output();
         return container;
     }
 

@@ -131,7 +131,7 @@ record Fabric(String id, Cidr range, boolean madeNetnsFolder) {
     /// Removes a machine's port immediately. The kernel would do so when the machine's namespace goes, but later.
     void unplug(String machineId) throws InterruptedException {
         if (namespace().exists()) {
-            namespace().call(() -> Command.of("ip", "link", "del", port(machineId)).run());
+            Command.of("ip", "link", "del", port(machineId)).in(namespace()).run();
         }
     }
 
@@ -205,24 +205,21 @@ record Fabric(String id, Cidr range, boolean madeNetnsFolder) {
 
     private void build() throws InterruptedException {
         Command.of("ip", "netns", "add", name()).output();
-        namespace()
-                .call(() ->
-                        Command.of("ip", "-batch", "-")
-                                .withStdin(
-                                        """
-                                        link set lo up
-                                        link add %s type bridge
-                                        link set %s up
-                                        """
-                                                .formatted(BRIDGE, BRIDGE))
-                                .output());
+        Command.of("ip", "-batch", "-")
+                .in(namespace())
+                .withStdin(
+                        """
+                        link set lo up
+                        link add %s type bridge
+                        link set %s up
+                        """
+                                .formatted(BRIDGE, BRIDGE))
+                .output();
         Command.of(
                         "ip", "link", "add", name(), "type", "veth", "peer", "name", "up0", "netns",
                         name())
                 .output();
-        namespace()
-                .call(() ->
-                        Command.of("ip", "link", "set", "up0", "master", BRIDGE, "up").output());
+        Command.of("ip", "link", "set", "up0", "master", BRIDGE, "up").in(namespace()).output();
         Command.of("ip", "addr", "add", gateway() + "/" + range.prefix(), "dev", name()).output();
         Command.of("ip", "link", "set", name(), "up").output();
     }
