@@ -15,6 +15,7 @@ import belt.transport.Stream;
 import belt.transport.StreamClient;
 import belt.transport.StreamListener;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
 
 /// Sessions over the real transport: mutual TLS with this node's certificate, only to managers of its own cluster.
 public final class StreamConnector implements Connector {
+    /// A machine that is off is passed over sooner than a manager that is busy.
+    private static final Duration TCP_TIMEOUT = Duration.ofSeconds(4);
+
     private static final Logger LOG = LoggerFactory.getLogger(StreamConnector.class);
 
     private final StreamClient client;
@@ -42,16 +46,17 @@ public final class StreamConnector implements Connector {
     }
 
     @Override
-    public void connect(ManagerAddress manager, LinkListener listener) {
+    public void connect(ManagerAddress manager, Duration timeout, LinkListener listener) {
         Thread.ofVirtual()
                 .name("connect " + manager.nodeId())
-                .start(() -> connectNow(manager, new Once(listener)));
+                .start(() -> connectNow(manager, timeout, new Once(listener)));
     }
 
-    private void connectNow(ManagerAddress manager, Once listener) {
+    private void connectNow(ManagerAddress manager, Duration timeout, Once listener) {
         try {
             DialOptions dialOptions =
-                    DialOptions.member(address(manager.cluster()), identity, clock);
+                    DialOptions.member(address(manager.cluster()), identity, clock)
+                            .within(timeout, TCP_TIMEOUT);
             client.connect(dialOptions, new Frames(listener));
         } catch (BeltException e) {
             listener.closed(e.code().id() + ": " + e.getMessage());
@@ -141,6 +146,12 @@ public final class StreamConnector implements Connector {
             if (open != null) {
                 open.send(MessageCodec.kind(message), MessageCodec.payload(message));
             }
+        }
+
+        @Override
+        public long arrived() {
+            Stream open = stream;
+            return open == null ? 0 : open.framesRead();
         }
 
         @Override

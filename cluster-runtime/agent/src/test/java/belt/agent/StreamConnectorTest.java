@@ -17,6 +17,7 @@ import belt.pki.ClusterCa;
 import belt.pki.Member;
 import belt.pki.NodeIdentity;
 import belt.transport.CloseCause;
+import belt.transport.DialOptions;
 import belt.transport.EventLoops;
 import belt.transport.Stream;
 import belt.transport.StreamClient;
@@ -115,7 +116,7 @@ class StreamConnectorTest {
     @Test
     void carriesMessagesOverMutualTls() throws InterruptedException {
         try (var server = serve(node(CertificateRole.MANAGER))) {
-            connector.connect(at(server.port()), heard);
+            connector.connect(at(server.port()), DialOptions.DEADLINE, heard);
 
             Wait.until("answer", () -> !heard.messages.isEmpty());
             assertThat(heard.messages)
@@ -129,7 +130,7 @@ class StreamConnectorTest {
     @Test
     void doesNotTalkToAWorkerThatPosesAsAManager() throws InterruptedException {
         try (var server = serve(node(CertificateRole.WORKER))) {
-            connector.connect(at(server.port()), heard);
+            connector.connect(at(server.port()), DialOptions.DEADLINE, heard);
 
             Wait.until("refused", () -> heard.closed.size() == 1);
             assertThat(heard.links).isEmpty();
@@ -142,7 +143,7 @@ class StreamConnectorTest {
         try (var server = serve(node(CertificateRole.MANAGER))) {
             port = server.port();
         }
-        connector.connect(at(port), heard);
+        connector.connect(at(port), DialOptions.DEADLINE, heard);
 
         Wait.until("closed", () -> !heard.closed.isEmpty());
         assertThat(heard.closed).singleElement().asString().startsWith("transport.");

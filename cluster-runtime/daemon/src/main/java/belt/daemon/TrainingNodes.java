@@ -14,6 +14,7 @@ import belt.model.EngineDescription;
 import belt.model.NodeDescription;
 import belt.model.Platform;
 import belt.model.Resources;
+import belt.transport.DialOptions;
 import belt.transport.EventLoops;
 import belt.transport.StreamClient;
 import belt.transport.StreamLimits;
@@ -72,7 +73,10 @@ final class TrainingNodes {
                                         .describedAs(description(name)));
         var session = new CompletableFuture<Void>();
         new StreamConnector(client, joined::identity, clock)
-                .connect(joined.managers().getFirst(), new Greeting(hello(name, address), session));
+                .connect(
+                        joined.managers().getFirst(),
+                        DialOptions.DEADLINE,
+                        new Greeting(hello(name, address), session));
         return session;
     }
 

@@ -12,6 +12,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLException;
@@ -99,7 +100,7 @@ final class DialAttempt implements StreamHandler.Opening {
         }
         return switch (cause) {
             case BeltException problem -> problem;
-            case ConnectTimeoutException e -> timeout(e);
+            case ConnectTimeoutException e -> timeout(e, dialOptions.connectTimeout());
             case SslHandshakeTimeoutException e -> timeout(e);
             case ConnectException e -> problem(TransportProblem.REFUSED, "refuses connections", e);
             case ClosedChannelException e ->
@@ -111,10 +112,11 @@ final class DialAttempt implements StreamHandler.Opening {
     }
 
     BeltException timeout(Throwable cause) {
-        return problem(
-                TransportProblem.TIMEOUT,
-                "has not answered within " + dialOptions.deadline(),
-                cause);
+        return timeout(cause, dialOptions.deadline());
+    }
+
+    private BeltException timeout(Throwable cause, Duration limit) {
+        return problem(TransportProblem.TIMEOUT, "has not answered within " + limit, cause);
     }
 
     private BeltException problem(TransportProblem code, String what, Throwable cause) {

@@ -18,13 +18,23 @@ import org.jspecify.annotations.Nullable;
 /// @param trust verifies the server's certificates inside the handshake; the client's certificate is only sent to a
 ///     server that passes
 /// @param deadline for everything from the first packet to the server's accept frame
+/// @param connectTimeout the part of it that TCP may take
 public record DialOptions(
         InetSocketAddress address,
         @Nullable Supplier<NodeIdentity> identity,
         ChainCheck<Member> trust,
-        Duration deadline) {
+        Duration deadline,
+        Duration connectTimeout) {
     /// The default deadline.
     public static final Duration DEADLINE = Duration.ofSeconds(10);
+
+    public DialOptions(
+            InetSocketAddress address,
+            @Nullable Supplier<NodeIdentity> identity,
+            ChainCheck<Member> trust,
+            Duration deadline) {
+        this(address, identity, trust, deadline, deadline);
+    }
 
     /// For a member that connects to a manager of its own cluster.
     public static DialOptions member(
@@ -36,5 +46,9 @@ public record DialOptions(
     /// For a node without identity, which verifies the manager with a join token.
     public static DialOptions joining(InetSocketAddress manager, TokenCheck token) {
         return new DialOptions(manager, null, token, DEADLINE);
+    }
+
+    public DialOptions within(Duration whole, Duration connect) {
+        return new DialOptions(address, identity, trust, whole, connect);
     }
 }

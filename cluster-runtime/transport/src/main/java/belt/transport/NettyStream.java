@@ -8,6 +8,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,6 +27,7 @@ final class NettyStream implements Stream, Outbound.Watcher {
     private final Outbound outbound;
     private final FrameReader reader;
     private final @Nullable OrderedCalls ordered;
+    private final AtomicLong framesRead = new AtomicLong();
     private volatile StreamListener listener;
     private volatile Peer peer;
     private volatile boolean ended;
@@ -199,7 +201,13 @@ final class NettyStream implements Stream, Outbound.Watcher {
         after(GOODBYE_SECONDS, this::cut);
     }
 
+    @Override
+    public long framesRead() {
+        return framesRead.get();
+    }
+
     void frame(byte kind, byte[] payload) {
+        framesRead.incrementAndGet();
         if (!ended) {
             call(payload.length, () -> listener.onFrame(this, kind, payload));
         }

@@ -31,6 +31,9 @@ public interface Stream {
     /// Bytes sent here that have not reached the kernel yet.
     long unsentBytes();
 
+    /// How many frames were read, including those that still wait for the listener.
+    long framesRead();
+
     /// Whether frames can still be sent.
     boolean isOpen();
 

@@ -129,7 +129,7 @@ public final class StreamClient implements AutoCloseable {
                 loops.client()
                         .option(
                                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                                millis(dialOptions.deadline()))
+                                millis(dialOptions.connectTimeout()))
                         .handler(
                                 new ChannelInitializer<>() {
                                     @Override

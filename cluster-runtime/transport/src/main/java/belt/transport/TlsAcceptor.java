@@ -25,11 +25,16 @@ final class TlsAcceptor extends ChannelInboundHandlerAdapter {
     /// The content type of a TLS record that holds handshake messages (RFC 8446 §5.1).
     private static final int HANDSHAKE_RECORD = 22;
 
+    // more than a ClientHello
+    private static final int MAX_HELD_BYTES = 4096;
+    private static final int MAX_HELD_READS = 3;
+
     private final HandshakeLimiter handshakes;
     private final Supplier<SslHandler> tls;
     private final Supplier<ChannelHandler> last;
     private final Duration deadline;
     private final ArrayDeque<Object> held = new ArrayDeque<>(2);
+    private int heldBytes;
     private @Nullable Future<?> timer;
 
     /// @param tls creates the TLS handler once the handshake may start
@@ -54,9 +59,13 @@ final class TlsAcceptor extends ChannelInboundHandlerAdapter {
             return;
         }
         held.add(message);
+        // reading on shows when the peer gives up, which saves its handshake
+        heldBytes += ((ByteBuf) message).readableBytes();
+        if (heldBytes > MAX_HELD_BYTES || held.size() > MAX_HELD_READS) {
+            context.channel().config().setAutoRead(false);
+        }
         if (held.size() == 1) {
             stopTimer();
-            context.channel().config().setAutoRead(false);
             handshakes.enter(() -> context.executor().execute(() -> admit(context)));
         }
     }

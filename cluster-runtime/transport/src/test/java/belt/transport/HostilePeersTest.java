@@ -273,4 +273,20 @@ class HostilePeersTest {
             assertThat(e).isNotInstanceOf(SocketTimeoutException.class);
         }
     }
+
+    @Test
+    void dropsAPeerThatGivesUpInTheQueue() throws Exception {
+        var server = serve(1, Duration.ofMinutes(10));
+        byte[] startOfHello = {22, 3, 1};
+        try (var first = socket(server);
+                var second = socket(server);
+                var third = socket(server)) {
+            for (Socket each : List.of(first, second, third)) {
+                each.getOutputStream().write(startOfHello);
+            }
+            awaitConnections(server, 3);
+            third.shutdownOutput();
+            assertThat(Recorder.until(() -> server.connections() == 2)).isTrue();
+        }
+    }
 }

@@ -161,8 +161,20 @@ abstract class DoctorChecks {
         }
     }
 
-    @TestFactory
+    @Test
     @Order(2)
+    void aFullDiskIsFoundAfterBeltdHasEnded() throws Exception {
+        sh.ssh("node4", STOP + "mount -t tmpfs -o size=1m tmpfs /var/lib/belt");
+        try {
+            assertThat(causes(sh.run("belt doctor node4").out())).containsExactly("disk-full");
+        } finally {
+            sh.ssh("node4", "umount /var/lib/belt" + START);
+        }
+        sh.awaitNodes();
+    }
+
+    @TestFactory
+    @Order(3)
     Stream<DynamicTest> eachFaultHasOneCause() {
         sh.ok(
                 """

@@ -43,7 +43,9 @@ final class ManagerProcess implements AutoCloseable {
     static ManagerProcess start(String name, Path parent, Options options)
             throws IOException, InterruptedException, SimulationFailed {
         Path folder = Files.createDirectories(parent.resolve(name));
-        return start(name, "127.0.0.1", folder, "", options.beltd(), options.managerJava());
+        // as root they would all program the cluster's networks into this machine's kernel
+        String java = "-Duser.name=simulator " + options.managerJava();
+        return start(name, "127.0.0.1", folder, "", options.beltd(), java);
     }
 
     /// @param folder of its files; certificates of its API are in `tls`

@@ -3,7 +3,6 @@ package belt.operations.doctor;
 import belt.client.ClusterClient;
 import belt.client.NetworkFacts;
 import belt.client.NodeInfo;
-import belt.client.NodeSummary;
 import belt.client.PathProbe;
 import belt.client.PathReport;
 import belt.client.PathReport.Heard;
@@ -16,12 +15,15 @@ import belt.core.Words;
 import belt.operations.api.Apis;
 import belt.operations.api.SwarmProblem;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.ssh.ClusterSsh;
 import belt.provider.Capability;
 import belt.provider.Machine;
+import belt.provision.ssh.SshClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +40,9 @@ public final class Examination {
     private static final Duration WINDOW = Duration.ofSeconds(3);
 
     private static final Duration BRIEF_WINDOW = Duration.ofSeconds(1);
+
+    /// Of more nodes without a running beltd, only so many are asked over SSH.
+    private static final int MAX_LOGINS = 16;
 
     private final ClusterContext clusterContext;
     private final Apis apis;
@@ -126,7 +131,6 @@ public final class Examination {
         return Diagnosis.of(nodes, unexamined, managerCauses, firewall);
     }
 
-    /// Members of the Raft group that the leader does not reach, and that no machine answers for.
     private List<Finding> goneManagers(
             List<Known> managers, List<Machine> examined, List<Finding> known) {
         if (managers.getFirst().info().managers().size() <= managers.size()) {
@@ -138,17 +142,7 @@ public final class Examination {
         known.forEach(each -> explained.addAll(each.nodes()));
         managers.forEach(each -> explained.add(each.machine().name()));
         try {
-            return apis.of(managers.getFirst().machine()).nodes().stream()
-                    .filter(node ->
-                            node.standing() instanceof NodeSummary.Standing(_, var reach)
-                                    && reach.equals("unreachable"))
-                    .filter(node -> !explained.contains(node.hostname()))
-                    .map(node ->
-                            Finding.of(
-                                    Cause.MANAGER_GONE,
-                                    List.of(node.hostname()),
-                                    "the leader does not reach manager " + node.id()))
-                    .toList();
+            return ManagerCauses.gone(apis.of(managers.getFirst().machine()).nodes(), explained);
         } catch (BeltException _) {
             return List.of(); // the leader was lost just now: the next examination says so
         }
@@ -187,13 +181,16 @@ public final class Examination {
         var members = new ArrayList<Known>();
         int parallel = clusterContext.invocation().limits().parallel();
         List<Outcome<Known>> outcomes = new Fanout(parallel).run(jobs);
+        Map<String, List<Finding>> full = fullDisksOfEnded(machines, outcomes);
         for (Outcome<Known> outcome : outcomes) {
             switch (outcome) {
                 case Outcome.Failed<Known>(var node, var problem) ->
-                        unexamined.add(silent(node, problem));
+                        unexamined.addAll(full.getOrDefault(node, List.of(silent(node, problem))));
                 case Outcome.Done<Known>(var node, var known) -> {
                     String state = known.info().state();
+                    List<Finding> disks = NodeCauses.fullDisks(node, known.facts().disks());
                     if (state.equals("locked")) {
+                        unexamined.addAll(disks);
                         unexamined.add(
                                 Finding.of(
                                         Cause.NODE_LOCKED,
@@ -201,6 +198,8 @@ public final class Examination {
                                         node + " has no vote and gets no tasks until then"));
                     } else if (known.facts().nodeId().isEmpty()) {
                         say(node + " is in no cluster: left out");
+                    } else if (state.equals("error") && !disks.isEmpty()) {
+                        unexamined.addAll(disks);
                     } else if (state.equals("error")) {
                         unexamined.add(
                                 Finding.of(
@@ -227,6 +226,43 @@ public final class Examination {
             }
         }
         return members;
+    }
+
+    /// By node, for those without a running beltd whose disk is full.
+    private Map<String, List<Finding>> fullDisksOfEnded(
+            List<Machine> machines, List<Outcome<Known>> outcomes) throws InterruptedException {
+        var ended = new ArrayList<Machine>();
+        for (int i = 0; i < outcomes.size() && ended.size() < MAX_LOGINS; i++) {
+            if (outcomes.get(i) instanceof Outcome.Failed<Known>(_, var problem)
+                    && DiskProbe.isWorthTrying(problem)) {
+                ended.add(machines.get(i));
+            }
+        }
+        if (ended.isEmpty()) {
+            return Map.of();
+        }
+        SshClient ssh =
+                new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
+                        .clientForKnown(ended);
+        List<Fanout.Job<List<Finding>>> jobs =
+                ended.stream()
+                        .map(each ->
+                                new Fanout.Job<List<Finding>>(
+                                        each.name(),
+                                        () ->
+                                                NodeCauses.fullDisks(
+                                                        each.name(),
+                                                        DiskProbe.read(
+                                                                ssh, ClusterSsh.target(each)))))
+                        .toList();
+        var full = new HashMap<String, List<Finding>>();
+        for (Outcome<List<Finding>> outcome : new Fanout(jobs.size()).run(jobs)) {
+            if (outcome instanceof Outcome.Done<List<Finding>>(var node, var found)
+                    && !found.isEmpty()) {
+                full.put(node, found);
+            }
+        }
+        return full;
     }
 
     private BeltException nobody(List<Finding> silent) {

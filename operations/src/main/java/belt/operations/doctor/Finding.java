@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A cause that was found, wherever in the cluster.
@@ -43,11 +44,16 @@ public record Finding(Cause cause, List<String> nodes, List<String> evidence, St
     private Finding named(boolean firewall) {
         boolean own = command.equals(Cause.FIREWALL) && !firewall;
         String template = own ? Cause.OWN_FIREWALL : command;
+        if (cause == Cause.NODE_LOCKED) { // a majority is needed
+            String each =
+                    nodes.stream()
+                            .map(node -> template.replace("NODE", node))
+                            .collect(Collectors.joining("; "));
+            return new Finding(cause, nodes, evidence, each);
+        }
         // a command for one machine names the first
         String names =
-                template.matches("belt (ssh|logs|--host) .*")
-                        ? nodes.getFirst()
-                        : String.join(" ", nodes);
+                template.matches("belt (ssh|logs) .*") ? nodes.getFirst() : String.join(" ", nodes);
         return new Finding(cause, nodes, evidence, template.replace("NODE", names));
     }
 }

@@ -1,7 +1,9 @@
 package belt.operations.doctor;
 
+import belt.client.NodeSummary;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// What is wrong with the managers as a group. Pure functions.
 ///
@@ -36,6 +38,23 @@ record ManagerCauses(List<String> leaderless, int answering, int members) {
                                 "no leader is known to "
                                         + String.join(", ", unexplained)
                                         + ", but to other managers: 2378/tcp does not arrive"));
+    }
+
+    /// Members of the Raft group that the leader does not reach, and that no machine answers for.
+    ///
+    /// @param explained machines that answered as managers, were not asked, or have a finding already
+    static List<Finding> gone(List<NodeSummary> nodes, Set<String> explained) {
+        return nodes.stream()
+                .filter(node ->
+                        node.standing() instanceof NodeSummary.Standing(_, var reach)
+                                && reach.equals("unreachable"))
+                .filter(node -> !explained.contains(node.hostname()))
+                .map(node ->
+                        Finding.of(
+                                Cause.MANAGER_GONE,
+                                List.of(node.hostname()),
+                                "the leader does not reach manager " + node.id()))
+                .toList();
     }
 
     private static boolean explains(Finding finding, String manager) {

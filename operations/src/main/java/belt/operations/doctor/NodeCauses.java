@@ -160,19 +160,20 @@ record NodeCauses(List<ExaminedNode> nodes) {
                             List.of(node.name()),
                             node.name() + ": " + node.facts().engineProblem()));
         }
-        node.facts().disks().stream()
+        all.addAll(fullDisks(node.name(), node.facts().disks()));
+        return all;
+    }
+
+    static List<Finding> fullDisks(String node, List<NetworkFacts.Disk> disks) {
+        return disks.stream()
                 .filter(disk -> disk.freeBytes() < DISK_FLOOR_BYTES)
                 .map(disk ->
                         Finding.of(
                                 Cause.DISK_FULL,
-                                List.of(node.name()),
+                                List.of(node),
                                 "%s has %d MiB free for %s"
-                                        .formatted(
-                                                node.name(),
-                                                disk.freeBytes() >> 20,
-                                                disk.folder())))
-                .forEach(all::add);
-        return all;
+                                        .formatted(node, disk.freeBytes() >> 20, disk.folder())))
+                .toList();
     }
 
     static Cause cause(Difference difference) {

@@ -97,10 +97,8 @@ public record Undo(HistoryEntry entry) {
     private Optional<JsonObject> present(ClusterClient client) {
         return switch (entry.kind()) {
             case "service" -> client.findService(entry.name()).map(each -> each.spec());
-            case "node" ->
-                    Optional.of(SpecMarks.NODE.without(client.requireNode(entry.id()).spec()));
-            case "cluster" ->
-                    Optional.of(SpecMarks.CLUSTER.without(client.cluster().object("Spec")));
+            case "node" -> Optional.of(SpecMarks.without(client.requireNode(entry.id()).spec()));
+            case "cluster" -> Optional.of(SpecMarks.without(client.cluster().object("Spec")));
             case "network" ->
                     network(client).isPresent()
                             ? Optional.ofNullable(entry.after())
@@ -133,8 +131,8 @@ public record Undo(HistoryEntry entry) {
         JsonObject before = entry.before();
         switch (entry.kind()) {
             case "service" -> service(changes, before);
-            case "node" -> changes.changeNode(entry.id(), SpecMarks.NODE.around(unchanged(before)));
-            case "cluster" -> changes.changeCluster(SpecMarks.CLUSTER.around(unchanged(before)));
+            case "node" -> changes.changeNode(entry.id(), SpecMarks.around(unchanged(before)));
+            case "cluster" -> changes.changeCluster(SpecMarks.around(unchanged(before)));
             case "network" -> {
                 if (before == null) {
                     changes.removeNetwork(entry.id());

@@ -2,10 +2,12 @@ package belt.operations.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.client.JsonObject;
 import belt.client.NetworkFacts.Address;
 import belt.client.NetworkFacts.Difference;
 import belt.client.NetworkFacts.Overlap;
 import belt.client.NetworkFacts.Usage;
+import belt.client.NodeSummary;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -327,5 +329,43 @@ class DiagnosisTest {
                                         path.from().number() == 3 || path.to().number() == 3
                                                 ? Path.State.UNENCRYPTED_ONLY
                                                 : Path.State.OPEN));
+    }
+
+    @Test
+    void everyLockedManagerIsToBeUnlocked() {
+        List<Finding> locked =
+                Stream.of("node1", "node2")
+                        .map(node -> Finding.of(Cause.NODE_LOCKED, List.of(node), "locked"))
+                        .toList();
+        assertThat(Finding.merge(locked, false))
+                .extracting(Finding::command)
+                .containsExactly(
+                        "belt --host node1 docker swarm unlock; belt --host node2 docker swarm unlock");
+    }
+
+    @Test
+    void aManagerIsGoneIfNothingElseExplainsItsSilence() {
+        List<NodeSummary> nodes =
+                List.of(
+                        manager("node1", "reachable"),
+                        manager("node2", "unreachable"),
+                        manager("node3", "unreachable"));
+        assertThat(Finding.merge(ManagerCauses.gone(nodes, Set.of("node2")), false))
+                .extracting(Finding::command)
+                .containsExactly("belt node demote node3");
+    }
+
+    private static NodeSummary manager(String name, String reachability) {
+        return new NodeSummary(
+                "id-" + name,
+                1,
+                name,
+                "manager",
+                "active",
+                "ready",
+                "",
+                "",
+                new NodeSummary.Standing(false, reachability),
+                JsonObject.empty());
     }
 }

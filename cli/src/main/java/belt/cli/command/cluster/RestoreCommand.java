@@ -11,6 +11,7 @@ import belt.operations.backup.BackupFile;
 import belt.operations.backup.ClusterBackup;
 import belt.operations.cluster.ClusterContext;
 import belt.provider.Machine;
+import java.nio.file.Files;
 
 /// `belt cluster restore`.
 final class RestoreCommand implements Command {
@@ -31,8 +32,10 @@ final class RestoreCommand implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext context = ClusterContext.of(call.invocation(), call.cluster());
-        BackupFile backup = BackupFile.read(call.io().environment().path(call.argument(0)));
-        Machine machine = NodeSelection.one(call.invocation(), call.argument(1));
+        // NODE FILE is as clear
+        int fileAt = !isFile(call, 0) && isFile(call, 1) ? 1 : 0;
+        BackupFile backup = BackupFile.read(call.io().environment().path(call.argument(fileAt)));
+        Machine machine = NodeSelection.one(call.invocation(), call.argument(1 - fileAt));
         BackupFile.Summary saved = backup.summary();
         String what =
                 "cluster "
@@ -61,5 +64,9 @@ final class RestoreCommand implements Command {
                         machine.name() + " (" + id + ") continues " + what + ".");
         call.out().next("belt join " + context.cluster().inventory().allBut(machine));
         return Exit.DONE;
+    }
+
+    private static boolean isFile(Call call, int argument) {
+        return Files.isRegularFile(call.io().environment().path(call.argument(argument)));
     }
 }

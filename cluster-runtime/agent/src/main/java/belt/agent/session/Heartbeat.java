@@ -8,10 +8,22 @@ final class Heartbeat {
     static final int SILENT_PERIODS = 3;
 
     private long heardNanos = System.nanoTime();
+    private long arrived;
+    private boolean delivered;
     private Duration period = Duration.ofSeconds(5);
 
     void heard() {
         heardNanos = System.nanoTime();
+        delivered = true;
+    }
+
+    /// A message that waits for a busy node shows as well that the manager is there. Called once a period.
+    void arrived(long messages) {
+        if (messages != arrived && !delivered) {
+            heardNanos = System.nanoTime();
+        }
+        arrived = messages;
+        delivered = false;
     }
 
     /// Sets the period that the manager requests; zero means none.

@@ -10,6 +10,9 @@ public interface Link {
     /// Waits until the stream can take more data; for senders of large amounts. Returns at once when it is closed.
     void awaitWritable() throws InterruptedException;
 
+    /// How many messages have arrived, including those that the listener has not received yet.
+    long arrived();
+
     /// Closes the stream once all queued messages are sent.
     void close();
 }

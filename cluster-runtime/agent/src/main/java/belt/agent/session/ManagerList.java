@@ -1,29 +1,38 @@
 package belt.agent.session;
 
 import belt.api.Message.ManagerAddress;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
-/// Chooses the manager to try next: the one named by a redirect, else all in random order. Each round includes only one
+/// Chooses the manager to try next: the last known leader or the one named by a redirect, else all in random order. Each round includes only one
 /// of those that did not respond last time, so that a node soon reaches a live manager, however many are down. Not
 /// thread-safe.
 final class ManagerList {
+    private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(5);
+
     private final RandomGenerator random;
+    private final Set<ManagerAddress> timeouts = new HashSet<>();
     private final Deque<ManagerAddress> round = new ArrayDeque<>();
 
     /// Managers that did not respond at the last attempt, the next to try first.
     private final Deque<ManagerAddress> silent = new ArrayDeque<>();
 
     private List<ManagerAddress> all;
+    private @Nullable ManagerAddress preferred;
 
     ManagerList(List<ManagerAddress> all, RandomGenerator random) {
         this.all = List.copyOf(all);
         this.random = random;
+        all.stream().findFirst().ifPresent(round::add);
     }
 
     List<ManagerAddress> all() {
@@ -44,15 +53,45 @@ final class ManagerList {
     /// Tries this manager next.
     void prefer(ManagerAddress manager) {
         round.addFirst(manager);
+        preferred = manager;
     }
 
     void answered(ManagerAddress manager) {
         silent.remove(manager);
     }
 
+    /// How long to wait for a session with this manager. If thousands of nodes queue for a handshake and all give up
+    /// before their turn, none ever gets one. So the wait is short only while another manager is more promising.
+    Duration timeout(ManagerAddress manager) {
+        boolean timedOut = timeouts.contains(manager);
+        if (manager.equals(preferred) || all.size() == 1) {
+            return SHORTEST_TIMEOUT.multipliedBy(timedOut ? 4 : 2);
+        }
+        return SHORTEST_TIMEOUT.multipliedBy(timedOut && anyAnswers() ? 1 : 2);
+    }
+
+    void timedOut(ManagerAddress manager) {
+        timeouts.add(manager);
+    }
+
+    void resetTimeouts() {
+        timeouts.clear();
+    }
+
     void failed(ManagerAddress manager) {
         silent.remove(manager);
         silent.addLast(manager);
+        preferred = null;
+    }
+
+    /// Whether the last attempt at this manager failed, and none has timed out.
+    boolean refused(ManagerAddress manager) {
+        return silent.contains(manager) && !timeouts.contains(manager);
+    }
+
+    /// Whether one responded at the last attempt, or was not tried yet.
+    private boolean anyAnswers() {
+        return !silent.containsAll(all);
     }
 
     Optional<ManagerAddress> next() {

@@ -26,9 +26,14 @@ public final class Session implements AutoCloseable {
     /// Statuses are batched for this long: the steps of one start usually arrive as one.
     static final Duration WINDOW = Duration.ofMillis(10);
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
+
+    /// During an election a node stays with a manager and greets again: a handshake costs far more.
+    private static final Duration GREET_AGAIN = Duration.ofSeconds(1);
+
+    /// After so many it believes a manager that names a leader that did not answer.
+    private static final int MAX_GREETINGS = 6;
 
     private static final int MAX_REDIRECTS = 3;
 
@@ -46,7 +51,7 @@ public final class Session implements AutoCloseable {
     private boolean started;
     private boolean closed;
 
-    /// @param managers the last known addresses of the managers, in any order
+    /// @param managers the last known addresses of the managers, the last known leader first
     public Session(
             Connector connector,
             Timer timer,
@@ -177,7 +182,7 @@ public final class Session implements AutoCloseable {
                 timer.after(backoff.next(random), this::connect);
                 return;
             }
-            attempt = new Attempt(next);
+            attempt = new Attempt(next, managers.timeout(next));
             current = attempt;
         } finally {
             lock.unlock();
@@ -213,26 +218,36 @@ public final class Session implements AutoCloseable {
     /// One attempt to connect to one manager, and the session if it succeeds. Events of earlier attempts are ignored.
     private final class Attempt implements LinkListener {
         private final ManagerAddress manager;
+        private final Duration limit;
         private @Nullable Link link;
         private boolean heard;
+        private int greetings;
         private boolean timedOut;
         private boolean welcomed;
         private final Heartbeat liveness = new Heartbeat();
         private Timer.@Nullable Planned beat;
 
-        Attempt(ManagerAddress manager) {
+        Attempt(ManagerAddress manager, Duration limit) {
             this.manager = manager;
+            this.limit = limit;
         }
 
         void begin() {
-            Timer.Planned timeout = timer.after(CONNECT_TIMEOUT, this::giveUp);
             lock.lock();
             try {
-                beat = timeout;
+                restartTimeout();
             } finally {
                 lock.unlock();
             }
-            connector.connect(manager, this);
+            connector.connect(manager, limit.plusSeconds(1), this); // the timer above comes first
+        }
+
+        /// Called under the lock.
+        private void restartTimeout() {
+            if (beat != null) {
+                beat.cancel();
+            }
+            beat = timer.after(limit, this::giveUp);
         }
 
         private void giveUp() {
@@ -242,10 +257,13 @@ public final class Session implements AutoCloseable {
                     return;
                 }
                 timedOut = true;
+                if (isCurrent()) {
+                    managers.timedOut(manager);
+                }
             } finally {
                 lock.unlock();
             }
-            end("no answer within " + CONNECT_TIMEOUT.toSeconds() + " s");
+            end("no answer within " + limit.toSeconds() + " s");
         }
 
         private boolean isCurrent() {
@@ -254,12 +272,17 @@ public final class Session implements AutoCloseable {
 
         @Override
         public void opened(Link opened) {
+            greet(opened);
+        }
+
+        private void greet(Link opened) {
             boolean wanted;
             lock.lock();
             try {
                 wanted = isCurrent();
                 if (wanted) {
                     link = opened;
+                    greetings++;
                     pending.clear(); // the greeting includes all of them
                 }
             } finally {
@@ -306,6 +329,7 @@ public final class Session implements AutoCloseable {
                 welcomed = true;
                 redirects = 0;
                 backoff.reset();
+                managers.resetTimeouts();
                 liveness.adopt(welcome.heartbeat());
                 plan();
                 if (!pending.isEmpty()) {
@@ -337,6 +361,12 @@ public final class Session implements AutoCloseable {
             boolean atOnce;
             lock.lock();
             try {
+                Link open = link;
+                if (open != null && !welcomed && isElection(redirect)) {
+                    restartTimeout();
+                    timer.after(GREET_AGAIN, () -> greet(open));
+                    return;
+                }
                 redirects++;
                 atOnce = !redirect.managers().isEmpty() && redirects <= MAX_REDIRECTS;
                 if (!redirect.managers().isEmpty()) {
@@ -346,6 +376,14 @@ public final class Session implements AutoCloseable {
                 lock.unlock();
             }
             end("it is not the leader", atOnce);
+        }
+
+        /// Called under the lock. A manager names itself between its election and the start of its dispatcher.
+        private boolean isElection(Message.Redirect redirect) {
+            return greetings < MAX_GREETINGS
+                    && (redirect.managers().isEmpty()
+                            || redirect.managers().getFirst().nodeId().equals(manager.nodeId())
+                            || managers.refused(redirect.managers().getFirst()));
         }
 
         private void adopt(Duration next) {
@@ -373,8 +411,16 @@ public final class Session implements AutoCloseable {
                 if (!isCurrent()) {
                     return;
                 }
-                dead = liveness.isDead();
                 to = link;
+                if (to != null) {
+                    liveness.arrived(to.arrived());
+                }
+                dead = liveness.isDead();
+                if (dead) { // its process may be stopped, and then takes connections without an
+                    // answer
+                    managers.timedOut(manager);
+                    managers.failed(manager);
+                }
                 plan();
             } finally {
                 lock.unlock();
@@ -388,6 +434,14 @@ public final class Session implements AutoCloseable {
 
         @Override
         public void closed(String why) {
+            lock.lock();
+            try {
+                if (isCurrent() && welcomed) { // it is still the leader, or refuses at once
+                    managers.prefer(manager);
+                }
+            } finally {
+                lock.unlock();
+            }
             end(why);
         }
 
@@ -424,7 +478,7 @@ public final class Session implements AutoCloseable {
 
         /// Called under the lock. Time spent waiting for a response counts towards the pause.
         private Duration pause() {
-            Duration pause = backoff.next(random).minus(timedOut ? CONNECT_TIMEOUT : Duration.ZERO);
+            Duration pause = backoff.next(random).minus(timedOut ? limit : Duration.ZERO);
             return pause.isPositive() ? pause : Duration.ZERO;
         }
 

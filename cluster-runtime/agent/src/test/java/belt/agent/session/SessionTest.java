@@ -160,6 +160,67 @@ class SessionTest {
     }
 
     @Test
+    void needsOneHandshakeWithTheManagerThatIsElected() {
+        welcomeAll();
+        session.start();
+        ManagerAddress killed = managers.latest().manager;
+        var elected = new AtomicBoolean();
+        managers.answer =
+                (stream, message) -> {
+                    if (stream.manager.equals(killed)) {
+                        stream.breakOff();
+                    } else if (message instanceof Message.Hello) {
+                        stream.say(
+                                elected.get()
+                                        ? welcome()
+                                        : new Message.Redirect(List.of(killed, stream.manager)));
+                    }
+                };
+        managers.latest().breakOff();
+        timer.pass(Duration.ofSeconds(2));
+
+        elected.set(true);
+        timer.pass(Duration.ofSeconds(2));
+
+        assertThat(session.connected()).isTrue();
+        assertThat(managers.streams).filteredOn(each -> !each.manager.equals(killed)).hasSize(1);
+    }
+
+    @Test
+    void staysWithALeaderThatDoesNotServeYet() {
+        managers.answer = (stream, _) -> stream.say(new Message.Redirect(List.of(stream.manager)));
+        session.start();
+        timer.pass(Duration.ofSeconds(3));
+
+        welcomeAll();
+        timer.pass(Duration.ofSeconds(2));
+
+        assertThat(session.connected()).isTrue();
+        assertThat(managers.streams)
+                .extracting(each -> each.manager)
+                .containsExactly(FakeManagers.manager(1));
+    }
+
+    @Test
+    void getsASessionWithALeaderThatNeedsLongForIt() {
+        managers.answer =
+                (stream, message) -> {
+                    if (stream.manager.equals(FakeManagers.manager(1))) {
+                        stream.say(
+                                new Message.Redirect(
+                                        List.of(FakeManagers.manager(2), FakeManagers.manager(1))));
+                    } else if (message instanceof Message.Hello) {
+                        timer.after(Duration.ofSeconds(15), () -> stream.say(welcome()));
+                    }
+                };
+        session.start();
+
+        timer.pass(Duration.ofMinutes(2));
+
+        assertThat(session.connected()).isTrue();
+    }
+
+    @Test
     void comesBackAfterALossAndGreetsAnew() {
         welcomeAll();
         session.start();

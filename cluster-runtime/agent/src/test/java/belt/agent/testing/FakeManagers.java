@@ -6,6 +6,7 @@ import belt.agent.session.LinkListener;
 import belt.api.Message;
 import belt.api.Message.ManagerAddress;
 import belt.model.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
@@ -32,6 +33,11 @@ public final class FakeManagers implements Connector {
                 received.add(message);
                 answer.accept(this, message);
             }
+        }
+
+        @Override
+        public long arrived() {
+            return 0;
         }
 
         @Override
@@ -66,7 +72,7 @@ public final class FakeManagers implements Connector {
     }
 
     @Override
-    public void connect(ManagerAddress manager, LinkListener listener) {
+    public void connect(ManagerAddress manager, Duration timeout, LinkListener listener) {
         if (!reachable) {
             listener.closed("connection refused");
             return;
