@@ -66,7 +66,11 @@ final class TlsAcceptor extends ChannelInboundHandlerAdapter {
         }
         if (held.size() == 1) {
             stopTimer();
-            handshakes.enter(() -> context.executor().execute(() -> admit(context)));
+            handshakes.enter(() -> {
+                if (!context.executor().isShuttingDown()) {
+                    context.executor().execute(() -> admit(context));
+                }
+            });
         }
     }
 

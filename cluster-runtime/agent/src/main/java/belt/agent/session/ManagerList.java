@@ -20,7 +20,11 @@ final class ManagerList {
     private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(5);
 
     private final RandomGenerator random;
+
+    // since the last session
     private final Set<ManagerAddress> timeouts = new HashSet<>();
+    private final Set<ManagerAddress> failures = new HashSet<>();
+
     private final Deque<ManagerAddress> round = new ArrayDeque<>();
 
     /// Managers that did not respond at the last attempt, the next to try first.
@@ -57,6 +61,7 @@ final class ManagerList {
     }
 
     void answered(ManagerAddress manager) {
+        failures.remove(manager);
         silent.remove(manager);
     }
 
@@ -74,19 +79,22 @@ final class ManagerList {
         timeouts.add(manager);
     }
 
-    void resetTimeouts() {
+    /// A session has begun: managers that failed may be back before the next one.
+    void welcomed() {
+        failures.clear();
         timeouts.clear();
     }
 
     void failed(ManagerAddress manager) {
         silent.remove(manager);
         silent.addLast(manager);
+        failures.add(manager);
         preferred = null;
     }
 
-    /// Whether the last attempt at this manager failed, and none has timed out.
+    /// Whether the last attempt at this manager since the last session failed, and none has timed out.
     boolean refused(ManagerAddress manager) {
-        return silent.contains(manager) && !timeouts.contains(manager);
+        return failures.contains(manager) && !timeouts.contains(manager);
     }
 
     /// Whether one responded at the last attempt, or was not tried yet.

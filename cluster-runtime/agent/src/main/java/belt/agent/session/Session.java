@@ -329,7 +329,7 @@ public final class Session implements AutoCloseable {
                 welcomed = true;
                 redirects = 0;
                 backoff.reset();
-                managers.resetTimeouts();
+                managers.welcomed();
                 liveness.adopt(welcome.heartbeat());
                 plan();
                 if (!pending.isEmpty()) {

@@ -187,6 +187,34 @@ class SessionTest {
     }
 
     @Test
+    void followsARedirectToAManagerThatFailedBeforeTheLastSession() {
+        ManagerAddress first = FakeManagers.manager(1);
+        managers.answer =
+                (stream, _) -> {
+                    if (stream.manager.equals(first)) {
+                        stream.breakOff();
+                    } else {
+                        stream.say(welcome());
+                    }
+                };
+        session.start();
+        timer.pass(Duration.ofSeconds(1));
+        assertThat(session.connected()).isTrue();
+
+        managers.answer =
+                (stream, _) ->
+                        stream.say(
+                                stream.manager.equals(first)
+                                        ? welcome()
+                                        : new Message.Redirect(List.of(first)));
+        managers.latest().breakOff();
+        timer.pass(Duration.ofSeconds(1));
+
+        assertThat(session.connected()).isTrue();
+        assertThat(managers.latest().manager).isEqualTo(first);
+    }
+
+    @Test
     void staysWithALeaderThatDoesNotServeYet() {
         managers.answer = (stream, _) -> stream.say(new Message.Redirect(List.of(stream.manager)));
         session.start();
