@@ -60,6 +60,10 @@ final class ManagerList {
         preferred = manager;
     }
 
+    boolean isPreferred(ManagerAddress manager) {
+        return manager.equals(preferred);
+    }
+
     void answered(ManagerAddress manager) {
         failures.remove(manager);
         silent.remove(manager);
@@ -69,7 +73,7 @@ final class ManagerList {
     /// before their turn, none ever gets one. So the wait is short only while another manager is more promising.
     Duration timeout(ManagerAddress manager) {
         boolean timedOut = timeouts.contains(manager);
-        if (manager.equals(preferred) || all.size() == 1) {
+        if (isPreferred(manager) || all.size() == 1) {
             return SHORTEST_TIMEOUT.multipliedBy(timedOut ? 4 : 2);
         }
         return SHORTEST_TIMEOUT.multipliedBy(timedOut && anyAnswers() ? 1 : 2);
@@ -81,6 +85,7 @@ final class ManagerList {
 
     /// A session has begun: managers that failed may be back before the next one.
     void welcomed() {
+        preferred = null;
         failures.clear();
         timeouts.clear();
     }

@@ -29,6 +29,10 @@ public final class Session implements AutoCloseable {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
 
+    /// The others need about so long to notice that their leader has ended, and to elect one. Nodes that came sooner
+    /// would take the CPU from that. Each adds up to as much again at random.
+    private static final Duration ELECTION = Duration.ofMillis(1500);
+
     /// During an election a node stays with a manager and greets again: a handshake costs far more.
     private static final Duration GREET_AGAIN = Duration.ofSeconds(1);
 
@@ -48,6 +52,7 @@ public final class Session implements AutoCloseable {
     private final StatusBatch pending = new StatusBatch();
     private @Nullable Attempt current;
     private int redirects;
+    private boolean justLost;
     private boolean started;
     private boolean closed;
 
@@ -462,7 +467,9 @@ public final class Session implements AutoCloseable {
                 if (!heard) {
                     managers.failed(manager);
                 }
-                pause = again ? Duration.ZERO : pause();
+                boolean leaderEnded = justLost && !heard && !timedOut && managers.all().size() > 1;
+                justLost = welcomed && managers.isPreferred(manager);
+                pause = leaderEnded ? electionPause() : again ? Duration.ZERO : pause();
             } finally {
                 lock.unlock();
             }
@@ -474,6 +481,10 @@ public final class Session implements AutoCloseable {
                 LOG.debug("manager {} at {}: {}", manager.nodeId(), manager.cluster(), why);
             }
             timer.after(pause, Session.this::connect);
+        }
+
+        private Duration electionPause() {
+            return ELECTION.plusMillis(random.nextLong(ELECTION.toMillis()));
         }
 
         /// Called under the lock. Time spent waiting for a response counts towards the pause.

@@ -177,7 +177,11 @@ class SessionTest {
                     }
                 };
         managers.latest().breakOff();
-        timer.pass(Duration.ofSeconds(2));
+        timer.pass(Duration.ofMillis(1400));
+        assertThat(managers.streams)
+                .as("before an election can have ended")
+                .allMatch(each -> each.manager.equals(killed));
+        timer.pass(Duration.ofSeconds(3));
 
         elected.set(true);
         timer.pass(Duration.ofSeconds(2));
