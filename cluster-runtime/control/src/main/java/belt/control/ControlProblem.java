@@ -29,6 +29,9 @@ public enum ControlProblem implements ProblemCode {
     TOO_MANY_TASKS(
             "control.too-many-tasks",
             "Ask for fewer tasks, or give the managers more memory: belt manager upgrade --size"),
+    FILES_TOO_LARGE(
+            "control.files-too-large",
+            "Remove unused secrets and configs, or give the managers more memory: belt manager upgrade --size"),
     NO_CLUSTER("control.no-cluster", "Make a cluster first: belt docker swarm init"),
     BAD_CONSTRAINT(
             "control.bad-constraint",

@@ -1,5 +1,6 @@
 package belt.control.ops;
 
+import belt.core.ByteSize;
 import belt.core.Bytes;
 import belt.core.RandomId;
 import belt.model.Cluster;
@@ -24,9 +25,17 @@ import java.util.Optional;
 public final class FileOps {
     private final Store store;
     private final Commit commit;
+    private final ByteSize capacity;
     private final SecureRandom random = new SecureRandom();
 
+    /// With an eighth of this process's heap: writing a snapshot takes several copies of all files.
     public FileOps(Store store, Proposer proposer) {
+        this(store, proposer, new ByteSize(Runtime.getRuntime().maxMemory() / 8));
+    }
+
+    /// @param capacity for the content of all secrets and configs
+    FileOps(Store store, Proposer proposer, ByteSize capacity) {
+        this.capacity = capacity;
         this.store = store;
         this.commit = new Commit(proposer, store);
     }
@@ -35,7 +44,7 @@ public final class FileOps {
     ///
     /// @return its id
     /// @throws belt.core.BeltException.Conflict if the name is taken
-    /// @throws belt.core.BeltException.InvalidInput if a manager's beltd is too old to store it
+    /// @throws belt.core.BeltException.InvalidInput if a manager's beltd is too old to store it, or it does not fit
     public String create(FileSpec spec) {
         String id = RandomId.next();
         while (true) {
@@ -67,9 +76,15 @@ public final class FileOps {
         }
     }
 
-    private static Cluster clusterFor(View view, FileSpec spec) {
+    private Cluster clusterFor(View view, FileSpec spec) {
         if (view.fileByName(spec.kind(), spec.name()).isPresent()) {
             throw SwarmTexts.fileNameTaken(spec.kind(), spec.name());
+        }
+        long free =
+                capacity.bytes()
+                        - view.files().stream().mapToLong(file -> file.sealed().length()).sum();
+        if (spec.content().length() > free) {
+            throw SwarmTexts.filesTooLarge(spec, new ByteSize(Math.max(0, free)), capacity);
         }
         for (Node node : view.nodes()) {
             if (node.manager() != null && !node.description().knowsFiles()) {

@@ -2,7 +2,9 @@ package belt.control.ops;
 
 import belt.control.ControlProblem;
 import belt.core.BeltException;
+import belt.core.ByteSize;
 import belt.model.FileKind;
+import belt.model.FileSpec;
 import belt.model.Network;
 import belt.model.Node;
 import belt.model.StoredFile;
@@ -52,6 +54,18 @@ final class SwarmTexts {
                         + fits
                         + ", not "
                         + wanted);
+    }
+
+    static BeltException filesTooLarge(FileSpec file, ByteSize free, ByteSize capacity) {
+        return new BeltException.InvalidInput(
+                ControlProblem.FILES_TOO_LARGE,
+                "rpc error: code = ResourceExhausted desc = the managers' memory holds %s of secrets and configs, of which %s are free: %s %s has %s"
+                        .formatted(
+                                capacity,
+                                free,
+                                file.kind(),
+                                file.name(),
+                                new ByteSize(file.content().length())));
     }
 
     static BeltException noPreviousSpec(String id) {

@@ -7,6 +7,7 @@ import belt.control.ControlProblem;
 import belt.control.FakeCluster;
 import belt.control.Specs;
 import belt.core.BeltException;
+import belt.core.ByteSize;
 import belt.core.Bytes;
 import belt.core.codec.RecordCodec;
 import belt.model.Cluster;
@@ -186,5 +187,18 @@ class FileOpsTest {
         assertThatThrownBy(() -> services.create(using("web", id, "key")))
                 .hasMessage("rpc error: code = InvalidArgument desc = secret not found: key");
         assertThat(cluster.store.<Boolean>read(view -> view.services().isEmpty())).isTrue();
+    }
+
+    @Test
+    void refusesWhatTheManagersMemoryDoesNotHold() {
+        var few = new FileOps(cluster.store, cluster.log, new ByteSize(CONTENT.length() + 10));
+        String first = few.create(spec(FileKind.SECRET, "first"));
+
+        assertThatThrownBy(() -> few.create(spec(FileKind.CONFIG, "second")))
+                .hasFieldOrPropertyWithValue("code", ControlProblem.FILES_TOO_LARGE)
+                .hasMessageEndingWith("config second has 28B");
+
+        few.remove(first);
+        assertThat(file(few.create(spec(FileKind.CONFIG, "second"))).name()).isEqualTo("second");
     }
 }
