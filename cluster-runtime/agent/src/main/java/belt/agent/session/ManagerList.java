@@ -6,8 +6,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -18,11 +20,12 @@ import org.jspecify.annotations.Nullable;
 /// thread-safe.
 final class ManagerList {
     private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(5);
+    private static final int MAX_DOUBLINGS = 3;
 
     private final RandomGenerator random;
 
     // since the last session
-    private final Set<ManagerAddress> timeouts = new HashSet<>();
+    private final Map<ManagerAddress, Integer> timeouts = new HashMap<>();
     private final Set<ManagerAddress> failures = new HashSet<>();
 
     private final Deque<ManagerAddress> round = new ArrayDeque<>();
@@ -70,17 +73,18 @@ final class ManagerList {
     }
 
     /// How long to wait for a session with this manager. If thousands of nodes queue for a handshake and all give up
-    /// before their turn, none ever gets one. So the wait is short only while another manager is more promising.
+    /// before their turn, none ever gets one. So it doubles for as long as the others name this one as
+    /// their leader, and is short while another manager is more promising.
     Duration timeout(ManagerAddress manager) {
-        boolean timedOut = timeouts.contains(manager);
+        int timedOut = timeouts.getOrDefault(manager, 0);
         if (isPreferred(manager) || all.size() == 1) {
-            return SHORTEST_TIMEOUT.multipliedBy(timedOut ? 4 : 2);
+            return SHORTEST_TIMEOUT.multipliedBy(2L << Math.min(timedOut, MAX_DOUBLINGS));
         }
-        return SHORTEST_TIMEOUT.multipliedBy(timedOut && anyAnswers() ? 1 : 2);
+        return SHORTEST_TIMEOUT.multipliedBy(timedOut > 0 && anyAnswers() ? 1 : 2);
     }
 
     void timedOut(ManagerAddress manager) {
-        timeouts.add(manager);
+        timeouts.merge(manager, 1, Integer::sum);
     }
 
     /// A session has begun: managers that failed may be back before the next one.
@@ -99,7 +103,7 @@ final class ManagerList {
 
     /// Whether the last attempt at this manager since the last session failed, and none has timed out.
     boolean refused(ManagerAddress manager) {
-        return failures.contains(manager) && !timeouts.contains(manager);
+        return failures.contains(manager) && !timeouts.containsKey(manager);
     }
 
     /// Whether one responded at the last attempt, or was not tried yet.

@@ -287,7 +287,9 @@ public final class Session implements AutoCloseable {
                 wanted = isCurrent();
                 if (wanted) {
                     link = opened;
-                    greetings++;
+                    if (greetings++ == 0) { // the queue may have taken nearly all of the time
+                        restartTimeout();
+                    }
                     pending.clear(); // the greeting includes all of them
                 }
             } finally {

@@ -242,12 +242,14 @@ class SessionTest {
                                 new Message.Redirect(
                                         List.of(FakeManagers.manager(2), FakeManagers.manager(1))));
                     } else if (message instanceof Message.Hello) {
-                        timer.after(Duration.ofSeconds(15), () -> stream.say(welcome()));
+                        timer.after(Duration.ofSeconds(60), () -> stream.say(welcome()));
                     }
                 };
         session.start();
 
-        timer.pass(Duration.ofMinutes(2));
+        for (int seconds = 0; seconds < 300 && !session.connected(); seconds++) {
+            timer.pass(Duration.ofSeconds(1));
+        }
 
         assertThat(session.connected()).isTrue();
     }

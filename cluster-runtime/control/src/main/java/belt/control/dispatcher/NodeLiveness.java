@@ -92,7 +92,8 @@ final class NodeLiveness {
         if (awaited.contains(node.id())) {
             lastArrival = nowNanos;
         }
-        seen(node.id(), nowNanos);
+        // it stays awaited until its next message: it may have given this stream up already
+        lastSeen.put(node.id(), nowNanos);
         var actions = new ArrayList<Action>();
         boolean proposed = proposedDown.remove(node.id());
         boolean returns = proposed || node.status().state() == NodeState.DOWN;

@@ -134,6 +134,28 @@ class NodeLivenessTest {
     }
 
     @Test
+    void aNodeWhoseGreetingWasHandledTooLateIsStillAwaited() {
+        NodeId early = id;
+        List<NodeId> others =
+                IntStream.range(0, 60)
+                        .mapToObj(i -> cluster.join(Specs.node("n" + i)).id())
+                        .toList();
+        liveness.begin(now, PERIOD);
+        greet();
+        for (NodeId each : others) {
+            id = each;
+            greet();
+            now += CHECK;
+            liveness.check(now, PERIOD);
+        }
+        id = early;
+        assertThat(state()).isNotEqualTo(NodeState.DOWN);
+
+        beSilent();
+        assertThat(state()).isEqualTo(NodeState.DOWN);
+    }
+
+    @Test
     void theLastOfTwoGreetingsCounts() {
         NodeDescription own = cluster.node(id).description();
         cluster.log.atOnce(false);
