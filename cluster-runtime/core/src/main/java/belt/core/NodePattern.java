@@ -25,6 +25,9 @@ public final class NodePattern {
     /// The default limit for the number of names of a pattern.
     public static final int LIMIT = 10_000;
 
+    /// Of one name, in characters: more than a host name with a login name and a port can have.
+    private static final int MAX_LENGTH = 1_024;
+
     private final String text;
     private final List<Sequence> alternatives;
 
@@ -77,6 +80,15 @@ public final class NodePattern {
         if (count > limit) {
             throw tooMany(text, count, limit);
         }
+        long longest = new Braces(alternatives).longest();
+        if (longest > MAX_LENGTH) {
+            throw new BeltException.InvalidInput(
+                    CoreProblem.PATTERN,
+                    "the pattern makes a name of "
+                            + longest
+                            + " characters, more than the limit of "
+                            + MAX_LENGTH);
+        }
         var names = new LinkedHashSet<String>();
         alternatives.forEach(each -> names.addAll(each.names()));
         return List.copyOf(names);
@@ -109,6 +121,9 @@ public final class NodePattern {
         /// The number of texts that the part stands for.
         long count();
 
+        /// The length of the longest.
+        long longest();
+
         /// These texts, in order. Only called once the whole count is known to be within the limit.
         List<String> texts();
     }
@@ -118,6 +133,11 @@ public final class NodePattern {
         @Override
         public long count() {
             return 1;
+        }
+
+        @Override
+        public long longest() {
+            return text.length();
         }
 
         @Override
@@ -134,6 +154,14 @@ public final class NodePattern {
         }
 
         @Override
+        public long longest() {
+            return ranges.stream()
+                    .mapToLong(range -> range.text(range.last()).length())
+                    .max()
+                    .orElse(0);
+        }
+
+        @Override
         public List<String> texts() {
             return ranges.stream().flatMap(range -> range.texts().stream()).toList();
         }
@@ -144,6 +172,11 @@ public final class NodePattern {
         @Override
         public long count() {
             return words.stream().mapToLong(Sequence::count).reduce(0, NodePattern::addCapped);
+        }
+
+        @Override
+        public long longest() {
+            return words.stream().mapToLong(Sequence::longest).max().orElse(0);
         }
 
         @Override
@@ -187,17 +220,22 @@ public final class NodePattern {
             return parts.stream().mapToLong(Part::count).reduce(1, NodePattern::multiplyCapped);
         }
 
+        long longest() {
+            return parts.stream().mapToLong(Part::longest).sum();
+        }
+
         List<String> names() {
-            List<String> names = List.of("");
-            for (Part part : parts) {
-                List<String> texts = part.texts();
-                var longer = new ArrayList<String>(names.size() * texts.size());
-                for (String name : names) {
-                    for (String text : texts) {
-                        longer.add(name + text);
-                    }
+            List<List<String>> texts = parts.stream().map(Part::texts).toList();
+            var names = new ArrayList<String>();
+            long count = count();
+            for (long number = 0; number < count; number++) {
+                var name = new StringBuilder();
+                long period = count;
+                for (List<String> choices : texts) {
+                    period /= choices.size();
+                    name.append(choices.get((int) (number / period % choices.size())));
                 }
-                names = longer;
+                names.add(name.toString());
             }
             return names;
         }

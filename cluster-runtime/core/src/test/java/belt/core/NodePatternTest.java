@@ -141,4 +141,12 @@ class NodePatternTest {
         return catchThrowableOfType(
                 BeltException.InvalidInput.class, () -> NodePattern.parse(pattern).names(limit));
     }
+
+    @Test
+    void refusesVeryLongNamesWithoutMakingThem() {
+        assertThat(NodePattern.expand("{a,bc}" + "[01]".repeat(511))).hasSize(2);
+        assertThat(problemOf("{a,bc}" + "[01]".repeat(30_000), NodePattern.LIMIT))
+                .hasMessage(
+                        "the pattern makes a name of 60002 characters, more than the limit of 1024");
+    }
 }
