@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses the manager to try next: the last known leader or the one named by a redirect, else all in random order. Each round includes only one
-/// of those that did not respond last time, so that a node soon reaches a live manager, however many are down. Not
-/// thread-safe.
+/// Chooses the manager to try next: the last known leader or the one named by a redirect, else all in random order. Each
+/// round includes only one of those that did not respond last time, so that a node soon reaches a live manager, however
+/// many are down. Not thread-safe.
 final class ManagerList {
     private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_DOUBLINGS = 3;

@@ -423,8 +423,7 @@ public final class Session implements AutoCloseable {
                     liveness.arrived(to.arrived());
                 }
                 dead = liveness.isDead();
-                if (dead) { // its process may be stopped, and then takes connections without an
-                    // answer
+                if (dead) { // a stopped process still takes connections
                     managers.timedOut(manager);
                     managers.failed(manager);
                 }

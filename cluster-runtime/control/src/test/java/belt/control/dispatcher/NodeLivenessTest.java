@@ -108,10 +108,7 @@ class NodeLivenessTest {
     @ValueSource(booleans = {false, true})
     void aLeaderThatIsNewOrWasStoppedWaitsForItsNodesAsLongAsTheyKeepArriving(boolean stopped) {
         NodeId last = cluster.join(Specs.node("last")).id();
-        List<NodeId> others =
-                IntStream.range(0, 60)
-                        .mapToObj(i -> cluster.join(Specs.node("n" + i)).id())
-                        .toList();
+        List<NodeId> others = joinMany();
         if (stopped) {
             now += CHECK;
             liveness.check(now, PERIOD);
@@ -120,12 +117,7 @@ class NodeLivenessTest {
         } else {
             liveness.begin(now, PERIOD);
         }
-        for (NodeId each : others) {
-            id = each;
-            greet();
-            now += CHECK;
-            liveness.check(now, PERIOD);
-        }
+        greetInTurn(others);
         id = last;
         assertThat(state()).isNotEqualTo(NodeState.DOWN);
 
@@ -136,18 +128,10 @@ class NodeLivenessTest {
     @Test
     void aNodeWhoseGreetingWasHandledTooLateIsStillAwaited() {
         NodeId early = id;
-        List<NodeId> others =
-                IntStream.range(0, 60)
-                        .mapToObj(i -> cluster.join(Specs.node("n" + i)).id())
-                        .toList();
+        List<NodeId> others = joinMany();
         liveness.begin(now, PERIOD);
         greet();
-        for (NodeId each : others) {
-            id = each;
-            greet();
-            now += CHECK;
-            liveness.check(now, PERIOD);
-        }
+        greetInTurn(others);
         id = early;
         assertThat(state()).isNotEqualTo(NodeState.DOWN);
 
@@ -258,6 +242,22 @@ class NodeLivenessTest {
         @Override
         public void close() {
             closed = true;
+        }
+    }
+
+    /// So many that greeting in turn takes longer than the grace period.
+    private List<NodeId> joinMany() {
+        return IntStream.range(0, 60)
+                .mapToObj(i -> cluster.join(Specs.node("n" + i)).id())
+                .toList();
+    }
+
+    private void greetInTurn(List<NodeId> nodes) {
+        for (NodeId each : nodes) {
+            id = each;
+            greet();
+            now += CHECK;
+            liveness.check(now, PERIOD);
         }
     }
 }
