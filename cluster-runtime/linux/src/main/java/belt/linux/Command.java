@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// One program to run, as data. Nothing happens before {@link #run}. The child sees the C locale, so that what it
@@ -25,20 +24,20 @@ import org.jspecify.annotations.Nullable;
 /// @param directory its working directory; null for this process's
 /// @param deadline how long it may take until it is killed
 /// @param network its network namespace; null for this process's
-/// @param daemonizes whether it leaves a process behind, which may keep its output open
 public record Command(
         List<String> arguments,
         String stdin,
         Map<String, String> environment,
         @Nullable Path directory,
         Duration deadline,
-        @Nullable NetNamespace network,
-        boolean daemonizes) {
+        @Nullable NetNamespace network) {
     /// The default time limit.
     private static final Duration USUAL = Duration.ofSeconds(30);
 
-    /// How long the output of a program that daemonizes is read after its end.
-    private static final Duration DRAIN = Duration.ofSeconds(1);
+    /// The pause between two reads of a program's output: short while it prints, longer while it does not.
+    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(1);
+
+    private static final Duration LONGEST_PAUSE = Duration.ofMillis(32);
 
     private static final int NOT_FOUND = 127;
 
@@ -60,58 +59,72 @@ public record Command(
     }
 
     public static Command of(List<String> arguments) {
-        return new Command(arguments, "", Map.of(), null, USUAL, null, false);
+        return new Command(arguments, "", Map.of(), null, USUAL, null);
     }
 
     public Command withStdin(String text) {
-        return new Command(arguments, text, environment, directory, deadline, network, daemonizes);
+        return new Command(arguments, text, environment, directory, deadline, network);
     }
 
     public Command withEnvironment(String name, String value) {
         var more = new HashMap<>(environment);
         more.put(name, value);
-        return new Command(arguments, stdin, more, directory, deadline, network, daemonizes);
+        return new Command(arguments, stdin, more, directory, deadline, network);
     }
 
     public Command in(Path folder) {
-        return new Command(arguments, stdin, environment, folder, deadline, network, daemonizes);
+        return new Command(arguments, stdin, environment, folder, deadline, network);
     }
 
     public Command within(Duration time) {
-        return new Command(arguments, stdin, environment, directory, time, network, daemonizes);
+        return new Command(arguments, stdin, environment, directory, time, network);
     }
 
     /// The same in a network namespace, entered by `nsenter`.
     public Command in(NetNamespace namespace) {
-        return new Command(
-                arguments, stdin, environment, directory, deadline, namespace, daemonizes);
+        return new Command(arguments, stdin, environment, directory, deadline, namespace);
     }
 
-    /// The same for a program that leaves a process behind. Its output may be incomplete.
-    public Command daemonizing() {
-        return new Command(arguments, stdin, environment, directory, deadline, network, true);
-    }
-
-    /// Runs the program and returns its result, whatever the exit status.
+    /// Runs the program and returns its result, whatever the exit status. The output is all that was printed until
+    /// the program ended; a process that it leaves behind is not waited for.
     ///
     /// @throws BeltException.OperationFailed if it could not be started or took too long
     /// @throws InterruptedException if the caller was interrupted; the program was killed
     public Result run() throws InterruptedException {
         Deadline end = Deadline.in(deadline);
         Process process = start();
-        var out = new Drain(process.getInputStream(), name() + " out");
-        var err = new Drain(process.getErrorStream(), name() + " err");
+        var out = new ByteArrayOutputStream();
+        var err = new ByteArrayOutputStream();
         try {
-            feed(process);
-            if (!process.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw timeout();
+            if (!stdin.isEmpty()) {
+                Thread.ofVirtual().name(name() + " in").start(() -> feed(process));
             }
-            // Callers conclude from missing lines, so a part of the output is no result.
-            Deadline read = daemonizes ? Deadline.in(DRAIN) : end;
-            if (!(out.awaitEnd(read) && err.awaitEnd(read)) && !daemonizes) {
-                throw timeout();
+            // No read may block: the JDK closes the pipes at the program's end only if none does,
+            // and the result would depend on which came first.
+            Duration pause = SHORTEST_PAUSE;
+            while (true) {
+                boolean ended = process.waitFor(pause);
+                int read =
+                        drain(process.getInputStream(), out) + drain(process.getErrorStream(), err);
+                if (ended) {
+                    return entered(
+                            new Result(
+                                    process.exitValue(),
+                                    out.toString(StandardCharsets.UTF_8),
+                                    err.toString(StandardCharsets.UTF_8)));
+                }
+                if (end.passed()) {
+                    throw timeout();
+                }
+                if (read > 0) {
+                    pause = SHORTEST_PAUSE;
+                } else if (pause.compareTo(LONGEST_PAUSE) < 0) {
+                    pause = pause.multipliedBy(2);
+                }
             }
-            return entered(new Result(process.exitValue(), out.text(), err.text()));
+        } catch (IOException e) {
+            throw new BeltException.OperationFailed(
+                    LinuxProblem.COMMAND_FAILED, "the output of " + name() + " cannot be read", e);
         } finally {
             if (process.isAlive()) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -191,9 +204,6 @@ public record Command(
     }
 
     private void feed(Process process) {
-        if (stdin.isEmpty()) {
-            return;
-        }
         try (var to = process.getOutputStream()) {
             to.write(stdin.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
@@ -209,41 +219,10 @@ public record Command(
         return stripped.isEmpty() ? "" : ": " + stripped.substring(stripped.lastIndexOf('\n') + 1);
     }
 
-    /// Reads one output to its end on a thread of its own, so that a full pipe never blocks the program.
-    private static final class Drain {
-        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        private final InputStream from;
-        private final Thread thread;
-
-        Drain(InputStream from, String name) {
-            this.from = from;
-            this.thread = Thread.ofVirtual().name(name).start(this::read);
-        }
-
-        private void read() {
-            byte[] buffer = new byte[8192];
-            try {
-                int count = from.read(buffer);
-                while (count >= 0) {
-                    synchronized (bytes) {
-                        bytes.write(buffer, 0, count);
-                    }
-                    count = from.read(buffer);
-                }
-            } catch (IOException e) {
-                // closed after the program's end: the output read so far is the result
-                return;
-            }
-        }
-
-        boolean awaitEnd(Deadline end) throws InterruptedException {
-            return thread.join(end.left());
-        }
-
-        String text() {
-            synchronized (bytes) {
-                return bytes.toString(StandardCharsets.UTF_8);
-            }
-        }
+    /// Takes what a pipe holds now, and returns how many bytes that was.
+    private static int drain(InputStream from, ByteArrayOutputStream to) throws IOException {
+        byte[] bytes = from.readNBytes(from.available());
+        to.writeBytes(bytes);
+        return bytes.length;
     }
 }

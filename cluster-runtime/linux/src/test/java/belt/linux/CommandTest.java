@@ -53,24 +53,23 @@ class CommandTest {
     }
 
     @Test
+    void doesNotHangOnInputLargerThanAPipe() throws InterruptedException {
+        String text = "x".repeat(1_000_000);
+        assertThat(Command.of("cat").withStdin(text).output()).isEqualTo(text);
+    }
+
+    @Test
     void doesNotWaitForAChildThatKeepsTheOutputOpen() throws InterruptedException {
-        long start = System.nanoTime();
-        assertThat(Command.of("sh", "-c", "sleep 20 & echo done").daemonizing().output())
-                .isEqualTo("done\n");
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(15));
+        // The pause lets a reader that blocks get there before the shell ends.
+        String printed = Command.of("sh", "-c", "sleep 600 & sleep 0.1; echo $!").output();
+        ProcessHandle child = ProcessHandle.of(Long.parseLong(printed.strip())).orElseThrow();
+        assertThat(child.destroy()).isTrue();
     }
 
     @Test
-    void waitsForAllOfTheOutput() throws InterruptedException {
-        assertThat(Command.of("sh", "-c", "(sleep 1.5; echo late) & echo early").output())
-                .isEqualTo("early\nlate\n");
-    }
-
-    @Test
-    void aPartOfTheOutputIsNoResult() {
-        Command command =
-                Command.of("sh", "-c", "sleep 20 & echo early").within(Duration.ofMillis(300));
-        assertThatThrownBy(command::run)
-                .hasFieldOrPropertyWithValue("code", LinuxProblem.COMMAND_TIMEOUT);
+    void keepsWhatIsPrintedJustBeforeTheEnd() throws InterruptedException {
+        for (int run = 0; run < 50; run++) {
+            assertThat(Command.of("head", "-c", "70000", "/dev/zero").output()).hasSize(70_000);
+        }
     }
 }

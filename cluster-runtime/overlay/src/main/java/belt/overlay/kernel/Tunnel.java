@@ -137,7 +137,6 @@ final class Tunnel {
     private void createInUserSpace() throws InterruptedException {
         Command start =
                 host.command(Host.NODE, "setsid", "wireguard-go", link)
-                        .daemonizing()
                         .withEnvironment("LOG_LEVEL", "silent")
                         .in(Path.of("/"));
         try {
