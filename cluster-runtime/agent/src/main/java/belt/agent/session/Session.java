@@ -4,7 +4,6 @@ import belt.agent.timer.Timer;
 import belt.api.Message;
 import belt.api.Message.ManagerAddress;
 import belt.api.Message.TaskUpdate;
-import belt.core.Backoff;
 import belt.model.TaskId;
 import belt.model.TaskStatus;
 import java.time.Duration;
@@ -26,33 +25,15 @@ public final class Session implements AutoCloseable {
     /// Statuses are batched for this long: the steps of one start usually arrive as one.
     static final Duration WINDOW = Duration.ofMillis(10);
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
-
-    /// The others need about so long to notice that their leader has ended, and to elect one. Nodes that came sooner
-    /// would take the CPU from that. Each adds up to as much again at random.
-    private static final Duration ELECTION = Duration.ofMillis(1500);
-
-    /// During an election a node stays with a manager and greets again: a handshake costs far more.
-    private static final Duration GREET_AGAIN = Duration.ofSeconds(1);
-
-    /// After so many it believes a manager that names a leader that did not answer.
-    private static final int MAX_GREETINGS = 6;
-
-    private static final int MAX_REDIRECTS = 3;
-
     private final Connector connector;
     private final Timer timer;
     private final SessionHost host;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final ManagerList managers;
-    private final RandomGenerator random;
-    private final Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+    private final ReconnectPolicy policy;
     private final StatusBatch pending = new StatusBatch();
     private @Nullable Attempt current;
-    private int redirects;
-    private boolean justLost;
     private boolean started;
     private boolean closed;
 
@@ -67,7 +48,7 @@ public final class Session implements AutoCloseable {
         this.timer = timer;
         this.host = host;
         this.managers = new ManagerList(managers, random);
-        this.random = random;
+        this.policy = new ReconnectPolicy(this.managers, random);
     }
 
     /// Starts connecting.
@@ -184,7 +165,7 @@ public final class Session implements AutoCloseable {
             }
             ManagerAddress next = managers.next().orElse(null);
             if (next == null) {
-                timer.after(backoff.next(random), this::connect);
+                timer.after(policy.backOff(), this::connect);
                 return;
             }
             attempt = new Attempt(next, managers.timeout(next));
@@ -334,9 +315,7 @@ public final class Session implements AutoCloseable {
             lock.lock();
             try {
                 welcomed = true;
-                redirects = 0;
-                backoff.reset();
-                managers.welcomed();
+                policy.welcomed();
                 liveness.adopt(welcome.heartbeat());
                 plan();
                 if (!pending.isEmpty()) {
@@ -369,28 +348,16 @@ public final class Session implements AutoCloseable {
             lock.lock();
             try {
                 Link open = link;
-                if (open != null && !welcomed && isElection(redirect)) {
+                if (open != null && !welcomed && policy.staysFor(redirect, manager, greetings)) {
                     restartTimeout();
-                    timer.after(GREET_AGAIN, () -> greet(open));
+                    timer.after(ReconnectPolicy.GREET_AGAIN, () -> greet(open));
                     return;
                 }
-                redirects++;
-                atOnce = !redirect.managers().isEmpty() && redirects <= MAX_REDIRECTS;
-                if (!redirect.managers().isEmpty()) {
-                    managers.prefer(redirect.managers().getFirst());
-                }
+                atOnce = policy.follow(redirect);
             } finally {
                 lock.unlock();
             }
             end("it is not the leader", atOnce);
-        }
-
-        /// Called under the lock. A manager names itself between its election and the start of its dispatcher.
-        private boolean isElection(Message.Redirect redirect) {
-            return greetings < MAX_GREETINGS
-                    && (redirect.managers().isEmpty()
-                            || redirect.managers().getFirst().nodeId().equals(manager.nodeId())
-                            || managers.refused(redirect.managers().getFirst()));
         }
 
         private void adopt(Duration next) {
@@ -465,12 +432,11 @@ public final class Session implements AutoCloseable {
                 }
                 current = null;
                 had = welcomed;
-                if (!heard) {
-                    managers.failed(manager);
-                }
-                boolean leaderEnded = justLost && !heard && !timedOut && managers.all().size() > 1;
-                justLost = welcomed && managers.isPreferred(manager);
-                pause = leaderEnded ? electionPause() : again ? Duration.ZERO : pause();
+                pause =
+                        policy.pauseAfter(
+                                new ReconnectPolicy.Outcome(
+                                        manager, heard, welcomed, timedOut ? limit : Duration.ZERO),
+                                again);
             } finally {
                 lock.unlock();
             }
@@ -482,16 +448,6 @@ public final class Session implements AutoCloseable {
                 LOG.debug("manager {} at {}: {}", manager.nodeId(), manager.cluster(), why);
             }
             timer.after(pause, Session.this::connect);
-        }
-
-        private Duration electionPause() {
-            return ELECTION.plusMillis(random.nextLong(ELECTION.toMillis()));
-        }
-
-        /// Called under the lock. Time spent waiting for a response counts towards the pause.
-        private Duration pause() {
-            Duration pause = backoff.next(random).minus(timedOut ? limit : Duration.ZERO);
-            return pause.isPositive() ? pause : Duration.ZERO;
         }
 
         void quit() {

@@ -1,0 +1,97 @@
+package belt.agent.session;
+
+import belt.api.Message;
+import belt.api.Message.ManagerAddress;
+import belt.core.Backoff;
+import java.time.Duration;
+import java.util.random.RandomGenerator;
+
+/// Decides when a {@link Session} tries again, and whether it leaves a manager that is not the leader. The session's
+/// lock guards it.
+final class ReconnectPolicy {
+    /// During an election a node stays with a manager and greets again: a handshake costs far more.
+    static final Duration GREET_AGAIN = Duration.ofSeconds(1);
+
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
+
+    /// The others need about so long to notice that their leader has ended, and to elect one. Nodes that came sooner
+    /// would take the CPU from that. Each adds up to as much again at random.
+    private static final Duration ELECTION = Duration.ofMillis(1500);
+
+    /// After so many it believes a manager that names a leader that did not answer.
+    private static final int MAX_GREETINGS = 6;
+
+    private static final int MAX_REDIRECTS = 3;
+
+    private final ManagerList managers;
+    private final RandomGenerator random;
+    private final Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+    private int redirects;
+    private boolean justLost;
+
+    /// How an attempt to connect ended.
+    ///
+    /// @param heard whether the manager sent anything
+    /// @param welcomed whether it had accepted the session
+    /// @param waited the time limit if that ended the attempt, else zero
+    record Outcome(ManagerAddress manager, boolean heard, boolean welcomed, Duration waited) {}
+
+    ReconnectPolicy(ManagerList managers, RandomGenerator random) {
+        this.managers = managers;
+        this.random = random;
+    }
+
+    /// A manager accepted the session.
+    void welcomed() {
+        redirects = 0;
+        backoff.reset();
+        managers.welcomed();
+    }
+
+    /// The next of the growing pauses.
+    Duration backOff() {
+        return backoff.next(random);
+    }
+
+    /// Whether the redirect shows an election, during which the node keeps its connection. A manager names itself
+    /// between its election and the start of its dispatcher.
+    boolean staysFor(Message.Redirect redirect, ManagerAddress from, int greetings) {
+        return greetings < MAX_GREETINGS
+                && (redirect.managers().isEmpty()
+                        || redirect.managers().getFirst().nodeId().equals(from.nodeId())
+                        || managers.refused(redirect.managers().getFirst()));
+    }
+
+    /// Makes the named leader the next manager to try.
+    ///
+    /// @return whether to try it without a pause
+    boolean follow(Message.Redirect redirect) {
+        redirects++;
+        if (redirect.managers().isEmpty()) {
+            return false;
+        }
+        managers.prefer(redirect.managers().getFirst());
+        return redirects <= MAX_REDIRECTS;
+    }
+
+    /// The pause before the next attempt. Time spent waiting for a response counts towards it.
+    ///
+    /// @param atOnce the result of {@link #follow} if a redirect ended the attempt
+    Duration pauseAfter(Outcome outcome, boolean atOnce) {
+        if (!outcome.heard()) {
+            managers.failed(outcome.manager());
+        }
+        boolean leaderEnded =
+                justLost
+                        && !outcome.heard()
+                        && outcome.waited().isZero()
+                        && managers.all().size() > 1;
+        justLost = outcome.welcomed() && managers.isPreferred(outcome.manager());
+        if (leaderEnded) {
+            return ELECTION.plusMillis(random.nextLong(ELECTION.toMillis()));
+        }
+        Duration pause = atOnce ? Duration.ZERO : backOff().minus(outcome.waited());
+        return pause.isPositive() ? pause : Duration.ZERO;
+    }
+}
