@@ -1,6 +1,7 @@
 package belt.raft;
 
 import belt.core.BeltException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -18,14 +19,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Batches transactions that arrive close together into one entry, and pipelines several entries. An idle log takes a
 /// transaction at once; while entries are in flight, transactions are collected until the window is over, the batch is
-/// large enough, or the log is idle again. Where many write at the same time, as when hundreds of nodes join, the window
-/// counts on an idle log too: an entry costs more than a transaction. One thread submits, so the order of arrival is the
-/// order in the log.
+/// large enough, or the log is idle again. Where many write at the same time, the window counts on an idle log too: an
+/// entry costs more than a transaction. Transactions that are not urgent, such as joins, get an entry of their own at most
+/// every {@link #PACE}. One thread submits, so the order of arrival is the order in the log.
 ///
 /// Lock order: only its own lock, held for queue work; submitting and completing happen outside of it.
 final class GroupCommit implements AutoCloseable {
     /// Maximum number of entries in flight; measured in docs/design/raft.md.
     private static final int UNDER_WAY_MAX = 8;
+
+    static final Duration PACE = Duration.ofMillis(50);
 
     private static final int GATHER_BYTES = 256 << 10;
 
@@ -40,11 +43,12 @@ final class GroupCommit implements AutoCloseable {
     private final Set<Batch> underWay = new HashSet<>();
     private final Thread thread;
     private long waitingBytes;
+    private int waitingUrgent;
 
     /// Whether the last entry had several transactions, and when it was made.
     private boolean shared;
 
-    private long lastNanos;
+    private long lastNanos = System.nanoTime() - PACE.toNanos();
     private Instant last = Instant.EPOCH;
     private @Nullable BeltException closed;
 
@@ -75,6 +79,7 @@ final class GroupCommit implements AutoCloseable {
             if (why == null) {
                 waiting.add(proposal);
                 waitingBytes += proposal.bytes();
+                waitingUrgent += proposal.urgent() ? 1 : 0;
                 changed.signalAll();
             }
         } finally {
@@ -114,7 +119,7 @@ final class GroupCommit implements AutoCloseable {
         if (waiting.isEmpty() || underWay.size() >= UNDER_WAY_MAX) {
             return false;
         }
-        boolean idle = underWay.isEmpty() && !crowded();
+        boolean idle = waitingUrgent > 0 && underWay.isEmpty() && !crowded();
         return idle || waitingBytes >= GATHER_BYTES || windowLeft() <= 0;
     }
 
@@ -124,8 +129,11 @@ final class GroupCommit implements AutoCloseable {
 
     private long windowLeft() {
         Proposal first = waiting.peek();
-        return first == null
-                ? Long.MAX_VALUE
+        if (first == null) {
+            return Long.MAX_VALUE;
+        }
+        return waitingUrgent == 0
+                ? PACE.toNanos() - (System.nanoTime() - lastNanos)
                 : windowNanos - (System.nanoTime() - first.arrivedNanos());
     }
 
@@ -146,6 +154,7 @@ final class GroupCommit implements AutoCloseable {
             }
             proposals.add(waiting.remove());
             bytes += next.bytes();
+            waitingUrgent -= next.urgent() ? 1 : 0;
         }
         waitingBytes -= bytes;
         shared = proposals.size() > 1;
@@ -186,6 +195,7 @@ final class GroupCommit implements AutoCloseable {
             lost = all ? List.copyOf(underWay) : List.of();
             waiting.clear();
             waitingBytes = 0;
+            waitingUrgent = 0;
             changed.signalAll();
         } finally {
             lock.unlock();

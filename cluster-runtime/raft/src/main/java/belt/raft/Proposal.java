@@ -10,6 +10,11 @@ import java.util.concurrent.CompletableFuture;
 /// @param actions the transaction
 /// @param bytes about how much of an entry it takes
 /// @param arrivedNanos when it was proposed, by `System.nanoTime`
+/// @param urgent false if it may wait for others to share its entry
 /// @param result completes once it is applied here
 record Proposal(
-        List<Action> actions, int bytes, long arrivedNanos, CompletableFuture<TxResult> result) {}
+        List<Action> actions,
+        int bytes,
+        long arrivedNanos,
+        boolean urgent,
+        CompletableFuture<TxResult> result) {}

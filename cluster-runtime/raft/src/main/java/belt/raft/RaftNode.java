@@ -228,6 +228,15 @@ public final class RaftNode implements Proposer, AutoCloseable {
 
     @Override
     public CompletableFuture<TxResult> propose(List<Action> actions) {
+        return enqueue(actions, true);
+    }
+
+    @Override
+    public CompletableFuture<TxResult> proposeBatched(List<Action> actions) {
+        return enqueue(actions, false);
+    }
+
+    private CompletableFuture<TxResult> enqueue(List<Action> actions, boolean urgent) {
         if (!leadership.leading()) {
             return CompletableFuture.failedFuture(leadership.refusal());
         }
@@ -243,7 +252,8 @@ public final class RaftNode implements Proposer, AutoCloseable {
                                     + " are possible"));
         }
         var result = new CompletableFuture<TxResult>();
-        groupCommit.add(new Proposal(List.copyOf(actions), bytes, System.nanoTime(), result));
+        groupCommit.add(
+                new Proposal(List.copyOf(actions), bytes, System.nanoTime(), urgent, result));
         return result;
     }
 

@@ -69,6 +69,28 @@ class OneManagerIT {
     }
 
     @Test
+    void batchedTransactionsStartEntriesAtAPace() throws Exception {
+        try (TestManager manager = fresh()) {
+            long began = System.nanoTime();
+            for (int i = 0; i < 20; i++) {
+                manager.node().proposeBatched(Samples.create("n" + i)).get(20, TimeUnit.SECONDS);
+            }
+            assertThat(Duration.ofNanos(System.nanoTime() - began))
+                    .isGreaterThanOrEqualTo(GroupCommit.PACE.multipliedBy(19));
+        }
+    }
+
+    @Test
+    void anUrgentTransactionTakesEarlierBatchedOnesAlong() throws Exception {
+        try (TestManager manager = fresh()) {
+            Samples.put(manager.node(), "a");
+            var batched = manager.node().proposeBatched(Samples.create("b"));
+            assertThat(Samples.put(manager.node(), "c")).isEqualTo(new TxResult.Committed(3));
+            assertThat(batched.get(20, TimeUnit.SECONDS)).isEqualTo(new TxResult.Committed(2));
+        }
+    }
+
+    @Test
     void keepsTheOrderOfEachThreadUnderEightThreads() throws Exception {
         try (TestManager manager = fresh()) {
             int threads = 8;

@@ -122,7 +122,7 @@ final class NodeLiveness {
         if (actions.isEmpty()) {
             ready.run();
         } else {
-            proposer.propose(actions)
+            proposer.proposeBatched(actions)
                     .whenComplete((_, failure) -> {
                         describing.remove(node.id(), described);
                         if (failure == null) {

@@ -143,7 +143,7 @@ public final class CaServer {
                                                 cluster,
                                                 certificateSigner.tls(cluster)),
                                         0));
-        return proposer.propose(List.of(entry))
+        return proposer.proposeBatched(List.of(entry))
                 .thenApply(result ->
                         switch (result) {
                             case TxResult.Committed _ -> {

@@ -105,7 +105,7 @@ final class TicketServer {
             return done(answer);
         }
         var use = new JoinTicket.Use(request.hostname(), id, key, from);
-        return proposer.propose(
+        return proposer.proposeBatched(
                         List.of(
                                 new Action.UseTicket(ticket.id(), use),
                                 new Action.PutNode(node, 0)))
