@@ -10,7 +10,9 @@ public enum OperateProblem implements ProblemCode {
     NEEDS_ROOT("host.needs-root", "Run the same command with sudo"),
     PACKAGES("host.packages-missing", "Install the packages that the message names with apt-get"),
     NO_BUNDLE("host.no-node-bundle", "Build belt again: ./belt version"),
-    NO_SUCH_VERSION("host.no-such-bundle", "Give a version that is there, or leave --version out"),
+    NO_SUCH_VERSION(
+            "host.no-such-bundle",
+            "Give a version that is there, or none: no --version, no BELT_NODE_VERSION"),
     NOT_READY("node.not-ready", "Look at the node's log: belt logs --unit beltd NODE"),
     OTHER_CLUSTER(
             "node.other-cluster",
