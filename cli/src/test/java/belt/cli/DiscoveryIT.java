@@ -3,9 +3,9 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Deadline;
+import belt.core.testkit.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -41,12 +41,6 @@ class DiscoveryIT {
         }
     }
 
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     private void start(int port, List<String> command) throws IOException, InterruptedException {
         Process server =
                 new ProcessBuilder(command)
@@ -75,9 +69,9 @@ class DiscoveryIT {
 
     @Test
     void readsBothApisOfEtcd() throws Exception {
-        int port = freePort();
+        int port = Ports.free();
         String clients = "http://127.0.0.1:" + port;
-        String peers = "http://127.0.0.1:" + freePort();
+        String peers = "http://127.0.0.1:" + Ports.free();
         start(
                 port,
                 List.of(
@@ -117,7 +111,7 @@ class DiscoveryIT {
 
     @Test
     void readsZooKeeper() throws Exception {
-        int port = freePort();
+        int port = Ports.free();
         String jars =
                 Stream.of(
                                 "zookeeper",

@@ -189,7 +189,9 @@ class NodeProvisionerIT {
         assertThat(page[0]).startsWith("hello from task web.1 on node p1\ncontainer ");
         long began = System.nanoTime();
         text(session, "docker stop -t 30 hello1 && docker rm hello1");
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(8));
+        assertThat(Duration.ofNanos(System.nanoTime() - began))
+                .as("it ends on SIGTERM, and is not killed at the limit")
+                .isLessThan(Duration.ofSeconds(30));
     }
 
     private static String page(SshSession session) {

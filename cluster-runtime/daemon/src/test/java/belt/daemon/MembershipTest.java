@@ -12,6 +12,7 @@ import belt.core.Bytes;
 import belt.core.Deadline;
 import belt.core.RandomId;
 import belt.core.Secret;
+import belt.core.testkit.Ports;
 import belt.daemon.api.DaemonControl;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.DaemonProblem;
@@ -148,12 +149,6 @@ class MembershipTest {
         }
     }
 
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     private DaemonConfig config(String name) throws IOException {
         return new DaemonConfig(
                 HOST,
@@ -161,8 +156,8 @@ class MembershipTest {
                 folder.resolve(name),
                 folder.resolve(name + "-run"),
                 "",
-                freePort(),
-                freePort(),
+                Ports.free(),
+                Ports.free(),
                 folder.resolve("tls"),
                 "",
                 "",

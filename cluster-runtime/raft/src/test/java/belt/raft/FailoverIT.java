@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Deadline;
 import belt.core.RandomId;
+import belt.core.testkit.Ports;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.File;
@@ -29,7 +30,7 @@ class FailoverIT {
     /// A manager process with its input and output lines.
     private final class Remote {
         final String id = RandomId.next();
-        final int port = TestManager.freePort();
+        final int port = Ports.free();
         private Process process;
         private BufferedReader out;
         private BufferedWriter in;

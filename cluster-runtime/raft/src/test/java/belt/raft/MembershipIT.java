@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.RandomId;
+import belt.core.testkit.Ports;
 import belt.model.ClusterId;
 import belt.model.NodeId;
 import belt.store.StoreProblem;
@@ -139,7 +140,7 @@ class MembershipIT {
                             leader.node()
                                     .addMember(
                                             missing,
-                                            "127.0.0.1:" + TestManager.freePort(),
+                                            "127.0.0.1:" + Ports.free(),
                                             TestManager.TIMEOUT))
                     .isInstanceOfSatisfying(
                             BeltException.Unreachable.class,

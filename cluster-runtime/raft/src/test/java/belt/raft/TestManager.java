@@ -2,14 +2,13 @@ package belt.raft;
 
 import belt.core.BeltException;
 import belt.core.RandomId;
+import belt.core.testkit.Ports;
 import belt.model.ClusterId;
 import belt.model.NodeId;
 import belt.store.Store;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -40,7 +39,7 @@ final class TestManager implements RaftListener, AutoCloseable {
     }
 
     static RaftSettings settings(ClusterId cluster, Path directory) {
-        int port = freePort();
+        int port = Ports.free();
         return RaftSettings.of(
                         new RaftSettings.Member(
                                 cluster,
@@ -54,14 +53,6 @@ final class TestManager implements RaftListener, AutoCloseable {
                 .withLog(
                         new RaftSettings.LogLimits(
                                 8 << 20, 64 << 10, 2, 16 << 20, 1 << 20, Duration.ofMillis(3)));
-    }
-
-    static int freePort() {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     TestManager start(StartMode mode) {

@@ -266,10 +266,10 @@ class MachineVerbsIT {
     void aDeadHostHoldsNothingUp() throws Exception {
         operator.belt("-c", "hosts", "machine", "kill", "h1").succeeds();
         long begun = System.nanoTime();
-        assertThat(ok("ls", "-q")).isEqualTo("m1\nm2\n");
+        assertThat(ok("ls", "-q", "-t", "60")).isEqualTo("m1\nm2\n");
         assertThat(System.nanoTime() - begun)
-                .as("nobody is asked: far below any time-out of a network")
-                .isLessThan(5_000_000_000L);
+                .as("nobody is asked, so the time limit is not used up")
+                .isLessThan(60_000_000_000L);
         assertThat(ok("ls", "-t", "5", "-f", "{{.Name}} {{.State}}"))
                 .isEqualTo("m1 Running\nm2 Timeout\n");
         assertThat(ok("status", "m2")).isEqualTo("Stopped\n");

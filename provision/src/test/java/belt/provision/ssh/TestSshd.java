@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.core.Deadline;
+import belt.core.testkit.Ports;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.ssh.hostkey.FirstContact;
 import belt.provision.ssh.hostkey.KnownHosts;
@@ -13,7 +14,6 @@ import belt.provision.ssh.key.SshPublicKey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +90,7 @@ public final class TestSshd implements AutoCloseable {
         for (Path up = folder; up != null && up.getNameCount() > 1; up = up.getParent()) {
             Files.setPosixFilePermissions(up, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
-        int port = freePort();
+        int port = Ports.free();
         Path config = writeConfig(folder, port, authorized, extraConfig);
         Process process = launch(wrapper, config, folder);
         var sshd =
@@ -130,12 +130,6 @@ public final class TestSshd implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("sshd.log").toFile())
                 .start();
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-            return socket.getLocalPort();
-        }
     }
 
     private void awaitPort() throws InterruptedException {

@@ -8,6 +8,7 @@ import belt.agent.testing.FakeTimer;
 import belt.api.Message.Backend;
 import belt.api.Message.IngressPort;
 import belt.api.Message.IngressTable;
+import belt.core.testkit.Ports;
 import belt.model.NodeId;
 import belt.model.Protocol;
 import belt.model.ServiceId;
@@ -70,12 +71,6 @@ class IngressForwarderTest {
         }
     }
 
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
-
     private static IngressTable table(int port, Protocol protocol, Backend... backends) {
         return new IngressTable(
                 List.of(new IngressPort(port, protocol, new ServiceId("s"), List.of(backends))));
@@ -92,7 +87,7 @@ class IngressForwarderTest {
 
     @Test
     void goesRoundAndKeepsAHalfClosedConnectionOpenForTheAnswer() throws IOException {
-        int port = freePort();
+        int port = Ports.free();
         try (Echo a = Echo.named("a");
                 Echo b = Echo.named("b")) {
             forwarder.apply(table(port, Protocol.TCP, a.backend(), b.backend()));
@@ -104,9 +99,9 @@ class IngressForwarderTest {
 
     @Test
     void triesTheNextBackendWhenOneDoesNotAnswer() throws IOException {
-        int port = freePort();
+        int port = Ports.free();
         try (Echo good = Echo.named("good")) {
-            Backend dead = Echo.backend(freePort());
+            Backend dead = Echo.backend(Ports.free());
             forwarder.apply(table(port, Protocol.TCP, dead, good.backend()));
 
             for (int i = 0; i < 4; i++) {
@@ -117,7 +112,7 @@ class IngressForwarderTest {
 
     @Test
     void carriesMuchInBothDirections() throws IOException {
-        int port = freePort();
+        int port = Ports.free();
         String much = "0123456789abcdef".repeat(100_000);
         try (Echo echo = Echo.named("e")) {
             forwarder.apply(table(port, Protocol.TCP, echo.backend()));
@@ -128,7 +123,7 @@ class IngressForwarderTest {
 
     @Test
     void aNewTableLeavesConnectionsAlone() throws IOException {
-        int port = freePort();
+        int port = Ports.free();
         var loopback = InetAddress.getLoopbackAddress();
         try (var backend = new ServerSocket(0, 50, loopback)) {
             backend.setSoTimeout(10_000);
@@ -154,7 +149,7 @@ class IngressForwarderTest {
 
     @Test
     void resetsAConnectionThatNobodyCanServe() throws IOException {
-        int port = freePort();
+        int port = Ports.free();
         forwarder.apply(table(port, Protocol.TCP));
 
         assertThatThrownBy(() -> ask(port, "x")).isInstanceOf(IOException.class);
@@ -178,7 +173,7 @@ class IngressForwarderTest {
 
     @Test
     void carriesPacketsThereAndBack() throws IOException {
-        int port = freePort();
+        int port = Ports.free();
         var loopback = InetAddress.getLoopbackAddress();
         try (var backend = new DatagramSocket(new InetSocketAddress(loopback, 0));
                 var client = new DatagramSocket(new InetSocketAddress(loopback, 0))) {
