@@ -56,17 +56,21 @@ final class Bounds {
                         String.format(Locale.ROOT, "%.3f and %.3f ms", one, other)));
     }
 
+    void calledDown(long times) {
+        atMost("nodes called down", (double) times, 0, "none has failed");
+    }
+
     void failOver(List<FailOver> rounds) {
         double[] writes = rounds.stream().mapToDouble(FailOver::writeSeconds).sorted().toArray();
-        time("a change is accepted, s", writes[writes.length / 2], WRITE_SECONDS, "median");
-        time(
+        atMost("a change is accepted, s", writes[writes.length / 2], WRITE_SECONDS, "median");
+        atMost(
                 "all nodes are back, s",
                 rounds.stream().mapToDouble(FailOver::nodesSeconds).max().orElseThrow(),
                 NODES_SECONDS,
                 "longest");
     }
 
-    private void time(String what, double measured, double most, String which) {
+    private void atMost(String what, double measured, double most, String which) {
         held &= measured <= most;
         lines.add(line(measured <= most ? "PASS" : "FAIL", what, measured, most, which));
     }

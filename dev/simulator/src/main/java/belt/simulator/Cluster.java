@@ -242,14 +242,23 @@ final class Cluster implements AutoCloseable {
         }
     }
 
+    long nodesCalledDown() throws IOException {
+        long count = 0;
+        for (ManagerProcess manager : managers) {
+            count += manager.nodesCalledDown();
+        }
+        return count;
+    }
+
     /// What shows an overload.
     String steadiness() throws IOException, SimulationFailed {
-        return "term %d; %d of %d nodes are connected, %d sessions were lost"
+        return "term %d; %d of %d nodes are connected, %d sessions were lost; heartbeats were sent up to %d ms late"
                 .formatted(
                         leader().api().term(),
                         nodes.connected(),
                         nodes.size(),
-                        nodes.sessions() - nodes.size());
+                        nodes.sessions() - nodes.size(),
+                        nodes.longestDelay().toMillis());
     }
 
     private interface Count {

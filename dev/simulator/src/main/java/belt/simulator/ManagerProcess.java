@@ -144,6 +144,13 @@ final class ManagerProcess implements AutoCloseable {
                         "\n    ", lines.subList(Math.max(0, lines.size() - 15), lines.size()));
     }
 
+    /// How many times this manager has called a node down.
+    long nodesCalledDown() throws IOException {
+        try (var lines = Files.lines(folder.resolve("log"))) {
+            return lines.filter(line -> line.contains(" is down: ")).count();
+        }
+    }
+
     @Override
     public void close() {
         try {

@@ -5,7 +5,6 @@ import belt.agent.AgentListener;
 import belt.agent.AgentState;
 import belt.agent.StreamConnector;
 import belt.agent.task.LocalNode;
-import belt.agent.timer.SharedTimer;
 import belt.core.Deadline;
 import belt.core.Secret;
 import belt.model.EngineDescription;
@@ -48,7 +47,7 @@ final class SimulatedNodes implements AutoCloseable {
     private final EventLoops loops = EventLoops.start(EventLoops.DEFAULT_THREADS);
     private final StreamClient client = new StreamClient(loops, StreamLimits.Buffers.DEFAULT);
     private final InstantSource clock = Clock.systemUTC();
-    private final SharedTimer timer = new SharedTimer();
+    private final NodeTimers timer = new NodeTimers();
     private final InstantExecutor executor = new InstantExecutor();
     private final List<Agent> agents = Collections.synchronizedList(new ArrayList<>());
     private final AtomicLong sessions = new AtomicLong();
@@ -178,6 +177,10 @@ final class SimulatedNodes implements AutoCloseable {
     /// How many sessions the nodes have opened since the beginning.
     long sessions() {
         return sessions.get();
+    }
+
+    Duration longestDelay() {
+        return timer.longestDelay();
     }
 
     long connected() {

@@ -128,6 +128,7 @@ public final class Simulator {
         out.println();
         idle(cluster, "at the end");
         out.println(cluster.steadiness());
+        bounds.calledDown(cluster.nodesCalledDown());
         out.println(SyncRate.of(cluster.folder()));
     }
 

@@ -8,6 +8,7 @@ final class Heartbeat {
     static final int SILENT_PERIODS = 3;
 
     private long heardNanos = System.nanoTime();
+    private long dueNanos = heardNanos;
     private long arrived;
     private boolean delivered;
     private Duration period = Duration.ofSeconds(5);
@@ -33,8 +34,17 @@ final class Heartbeat {
         }
     }
 
-    Duration period() {
+    /// Notes when the next heartbeat is due, and returns the time until then.
+    Duration plan() {
+        dueNanos = System.nanoTime() + period.toNanos();
         return period;
+    }
+
+    /// The planned heartbeat is sent now. The time by which it is late is not the manager's silence: it only answers.
+    void sending() {
+        long now = System.nanoTime();
+        long late = Math.max(0, now - dueNanos);
+        heardNanos += Math.min(late, now - heardNanos);
     }
 
     boolean isDead() {

@@ -374,7 +374,7 @@ public final class Session implements AutoCloseable {
             if (beat != null) {
                 beat.cancel();
             }
-            beat = timer.after(liveness.period(), this::beat);
+            beat = timer.after(liveness.plan(), this::beat);
         }
 
         private void beat() {
@@ -389,6 +389,7 @@ public final class Session implements AutoCloseable {
                 if (to != null) {
                     liveness.arrived(to.arrived());
                 }
+                liveness.sending();
                 dead = liveness.isDead();
                 if (dead) { // a stopped process still takes connections
                     managers.timedOut(manager);

@@ -33,6 +33,12 @@ final class NodeLiveness {
     /// A check that comes later than this shows that this manager was stopped or overloaded.
     private static final long LATE_NANOS = Duration.ofSeconds(2).toNanos();
 
+    /// After a late check, messages and handshakes may be queued here. For this long, nodes get {@link #OVERLOAD_FACTOR}
+    /// times the usual grace period.
+    static final Duration OVERLOAD = Duration.ofMinutes(1);
+
+    static final int OVERLOAD_FACTOR = 4;
+
     private final Store store;
     private final Proposer proposer;
     private final DispatcherSettings settings;
@@ -51,6 +57,7 @@ final class NodeLiveness {
 
     private long lastArrival;
     private long lastCheck;
+    private long overloadedUntil;
 
     /// The longest period that a node may still use, and when it was last specified.
     private Duration longestPeriod = Duration.ZERO;
@@ -70,6 +77,7 @@ final class NodeLiveness {
     void begin(long nowNanos, Duration period) {
         lastArrival = nowNanos;
         lastCheck = nowNanos;
+        overloadedUntil = nowNanos;
         store.read(view -> {
             for (Node node : view.nodes()) {
                 if (node.status().state() == NodeState.DOWN) {
@@ -175,6 +183,7 @@ final class NodeLiveness {
             LOG.warn("heartbeats were not checked for {} ms", Duration.ofNanos(pause).toMillis());
             lastSeen.replaceAll((_, seen) -> seen + pause);
             lastArrival += pause;
+            overloadedUntil = nowNanos + OVERLOAD.toNanos();
         }
         if (pause > period.toNanos()) {
             // nodes may have given their sessions up, and come back as to a new leader
@@ -182,7 +191,8 @@ final class NodeLiveness {
             lastArrival = nowNanos;
         }
         lastCheck = nowNanos;
-        long grace = period.multipliedBy(settings.graceBeats()).toNanos();
+        int factor = nowNanos - overloadedUntil < 0 ? OVERLOAD_FACTOR : 1;
+        long grace = period.multipliedBy(settings.graceBeats()).toNanos() * factor;
         // thousands of handshakes take longer than the grace period: the others may be in the queue
         boolean arriving = nowNanos - lastArrival < grace;
         List<Node> silent =

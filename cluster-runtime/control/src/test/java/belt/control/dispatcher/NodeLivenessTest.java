@@ -100,6 +100,26 @@ class NodeLivenessTest {
         now += 10 * GRACE;
         liveness.check(now, PERIOD);
         assertThat(state()).isEqualTo(NodeState.READY);
+        pass(NodeLiveness.OVERLOAD, () -> {});
+        assertThat(state()).isEqualTo(NodeState.DOWN);
+    }
+
+    @Test
+    void anOverloadedLeaderWaitsLongerButNotForEver() {
+        checkLate();
+        for (int i = 1; i < NodeLiveness.OVERLOAD_FACTOR; i++) {
+            beSilent();
+            assertThat(state()).isEqualTo(NodeState.READY);
+            checkLate();
+        }
+        beSilent();
+        assertThat(state()).isEqualTo(NodeState.DOWN);
+    }
+
+    @Test
+    void theUsualGracePeriodReturnsAfterAnOverload() {
+        checkLate();
+        pass(NodeLiveness.OVERLOAD, () -> liveness.seen(id, now));
         beSilent();
         assertThat(state()).isEqualTo(NodeState.DOWN);
     }
@@ -194,6 +214,11 @@ class NodeLivenessTest {
             eachSecond.run();
             liveness.check(now, PERIOD);
         }
+    }
+
+    private void checkLate() {
+        now += 3 * CHECK;
+        liveness.check(now, PERIOD);
     }
 
     private void beSilent() {
