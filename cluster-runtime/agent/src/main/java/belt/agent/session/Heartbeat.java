@@ -1,27 +1,35 @@
 package belt.agent.session;
 
 import java.time.Duration;
+import java.util.function.LongSupplier;
 
 /// When the last message from the manager arrived, and how long it may be silent. Not thread-safe.
 final class Heartbeat {
     /// Silent periods after which the stream counts as dead.
     static final int SILENT_PERIODS = 3;
 
-    private long heardNanos = System.nanoTime();
-    private long dueNanos = heardNanos;
+    private final LongSupplier nanos;
+    private long heardNanos;
+    private long dueNanos;
     private long arrived;
     private boolean delivered;
     private Duration period = Duration.ofSeconds(5);
 
+    Heartbeat(LongSupplier nanos) {
+        this.nanos = nanos;
+        this.heardNanos = nanos.getAsLong();
+        this.dueNanos = heardNanos;
+    }
+
     void heard() {
-        heardNanos = System.nanoTime();
+        heardNanos = nanos.getAsLong();
         delivered = true;
     }
 
     /// A message that waits for a busy node shows as well that the manager is there. Called once a period.
     void arrived(long messages) {
         if (messages != arrived && !delivered) {
-            heardNanos = System.nanoTime();
+            heardNanos = nanos.getAsLong();
         }
         arrived = messages;
         delivered = false;
@@ -36,18 +44,18 @@ final class Heartbeat {
 
     /// Notes when the next heartbeat is due, and returns the time until then.
     Duration plan() {
-        dueNanos = System.nanoTime() + period.toNanos();
+        dueNanos = nanos.getAsLong() + period.toNanos();
         return period;
     }
 
     /// The planned heartbeat is sent now. The time by which it is late is not the manager's silence: it only answers.
     void sending() {
-        long now = System.nanoTime();
+        long now = nanos.getAsLong();
         long late = Math.max(0, now - dueNanos);
         heardNanos += Math.min(late, now - heardNanos);
     }
 
     boolean isDead() {
-        return System.nanoTime() - heardNanos > period.toNanos() * SILENT_PERIODS;
+        return nanos.getAsLong() - heardNanos > period.toNanos() * SILENT_PERIODS;
     }
 }

@@ -210,7 +210,7 @@ public final class Session implements AutoCloseable {
         private int greetings;
         private boolean timedOut;
         private boolean welcomed;
-        private final Heartbeat liveness = new Heartbeat();
+        private final Heartbeat liveness = new Heartbeat(System::nanoTime);
         private Timer.@Nullable Planned beat;
 
         Attempt(ManagerAddress manager, Duration limit) {
