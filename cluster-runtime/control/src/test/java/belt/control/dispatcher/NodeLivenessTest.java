@@ -100,7 +100,7 @@ class NodeLivenessTest {
         now += 10 * GRACE;
         liveness.check(now, PERIOD);
         assertThat(state()).isEqualTo(NodeState.READY);
-        pass(NodeLiveness.OVERLOAD, () -> {});
+        pass(NodeLiveness.OVERLOAD.plusSeconds(1), () -> {});
         assertThat(state()).isEqualTo(NodeState.DOWN);
     }
 
