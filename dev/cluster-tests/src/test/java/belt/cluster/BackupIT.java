@@ -37,7 +37,7 @@ class BackupIT {
             assertThat(sh.ok("belt docker node ls --format '{{.Hostname}} {{.ManagerStatus}}'"))
                     .isEqualTo("node1 Leader");
             sh.await(
-                    "belt ssh node1 -- 'docker exec $(docker ps -q -f name=web) cat /run/secrets/word'",
+                    "belt ssh node1 -- 'docker exec $(docker ps -q -f name=web) busybox cat /run/secrets/word'",
                     "hunter2");
         } finally {
             sh.run("belt -c lost rm -y --accept-risk data-loss,lose-quorum node1");
