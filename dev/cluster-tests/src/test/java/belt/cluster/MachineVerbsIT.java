@@ -265,11 +265,9 @@ class MachineVerbsIT {
     @Order(9)
     void aDeadHostHoldsNothingUp() throws Exception {
         operator.belt("-c", "hosts", "machine", "kill", "h1").succeeds();
-        long begun = System.nanoTime();
-        assertThat(ok("ls", "-q", "-t", "60")).isEqualTo("m1\nm2\n");
-        assertThat(System.nanoTime() - begun)
-                .as("nobody is asked, so the time limit is not used up")
-                .isLessThan(60_000_000_000L);
+        assertThat(ok("ls", "-f", "{{.Name}} {{.State}} {{.DockerVersion}}"))
+                .as("nobody is asked")
+                .isEqualTo("m1 Running Unknown\nm2 Running Unknown\n");
         assertThat(ok("ls", "-t", "5", "-f", "{{.Name}} {{.State}}"))
                 .isEqualTo("m1 Running\nm2 Timeout\n");
         assertThat(ok("status", "m2")).isEqualTo("Stopped\n");
