@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Sha256;
 import belt.provision.step.NodeBundle;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Random;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 
 /// A node bundle whose `beltd` only answers `/_ping` on its socket, and identifies itself as a stand-in; the cluster
 /// tests use the real one.
@@ -59,5 +65,22 @@ public final class FakeBundle {
                 folder.resolve(archive.getFileName() + ".sha256"),
                 Sha256.ofFile(archive) + "  " + archive.getFileName() + "\n");
         return NodeBundle.open(archive, version, "x86_64");
+    }
+
+    /// A jar with an entry of 1 to 4 kB for each number, whose name and content follow from that number.
+    public static byte[] jar(List<Integer> classes) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var jar = new ZipOutputStream(bytes)) {
+            for (int number : classes) {
+                var entry = new ZipEntry("C" + number + ".class");
+                entry.setTimeLocal(LocalDateTime.of(2026, 1, 1, 0, 0));
+                jar.putNextEntry(entry);
+                var random = new Random(number);
+                byte[] content = new byte[random.nextInt(1_000, 4_000)];
+                random.nextBytes(content);
+                jar.write(content);
+            }
+        }
+        return bytes.toByteArray();
     }
 }

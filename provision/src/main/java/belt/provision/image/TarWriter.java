@@ -6,7 +6,7 @@ import java.util.Arrays;
 
 /// Writes a tar archive (POSIX ustar) whose bytes depend only on its content: owner root, a fixed time, the caller's
 /// order.
-final class TarWriter {
+public final class TarWriter {
     private static final int BLOCK = 512;
     private static final long TIME = 1_767_225_600L; // 2026-01-01, as the build's own time stamp
 
@@ -22,7 +22,7 @@ final class TarWriter {
         return this;
     }
 
-    TarWriter file(String name, int mode, byte[] content) {
+    public TarWriter file(String name, int mode, byte[] content) {
         header(name, '0', mode, content.length, "");
         out.writeBytes(content);
         out.writeBytes(new byte[(BLOCK - content.length % BLOCK) % BLOCK]);
@@ -30,7 +30,7 @@ final class TarWriter {
     }
 
     /// The whole archive; the writer cannot be used afterwards.
-    byte[] finish() {
+    public byte[] finish() {
         out.writeBytes(new byte[2 * BLOCK]);
         return out.toByteArray();
     }

@@ -5,6 +5,7 @@ import static belt.core.ShellWords.quote;
 import belt.core.BeltException;
 import belt.core.Sha256;
 import belt.provision.NodePaths;
+import belt.provision.image.TarWriter;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
@@ -19,10 +20,12 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
@@ -30,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Makes archives with only those files of a node bundle that a machine lacks; it copies the others from the version
-/// that it has. Files are compared by digest, so this works between any two versions. Machines with the same version
-/// share an archive. Closing it deletes them.
+/// that it has. Files are compared by digest, so this works between any two versions. Of belt's own jars only the
+/// changed entries are sent. Machines with the same version share an archive. Closing it deletes them.
 public final class BundleUpdates implements AutoCloseable {
     /// The cache of loaded classes changes with every class. It is larger than all of belt's classes by far, and beltd
     /// starts without it, too.
@@ -43,11 +46,14 @@ public final class BundleUpdates implements AutoCloseable {
 
     private final Map<String, List<Part>> contents = new ConcurrentHashMap<>();
     private final Map<String, NodeBundle> archives = new ConcurrentHashMap<>();
+    private final JarDeltas jars = new JarDeltas();
 
     private record Part(TarEntries.Entry entry, String sha256) {}
 
     /// @param archive the files that a machine lacks
-    /// @param copies a line for each other file: time, mode, path below `/opt/belt`, path in the bundle
+    /// @param copies a line for each other file: time, mode, path below `/opt/belt`, path in the bundle. A
+    ///     jar's line may go on with its digest and its ranges, `START:LENGTH` from 1 on: of the former jar, or with
+    ///     `+` in front of the archive's file `PATH.added`
     record Update(NodeBundle archive, String copies) {}
 
     /// Compares a bundle with a version that a machine has.
@@ -61,8 +67,8 @@ public final class BundleUpdates implements AutoCloseable {
         try {
             List<Part> parts =
                     contents.computeIfAbsent(step.bundle().sha256(), _ -> read(step.bundle()));
-            return Optional.of(update(step, parts, there));
-        } catch (UncheckedIOException e) {
+            return Optional.of(update(session, step, parts, there));
+        } catch (IOException | UncheckedIOException e) {
             LOG.info("the node bundle is sent as a whole: {}", e.getMessage());
             return Optional.empty();
         }
@@ -90,7 +96,12 @@ public final class BundleUpdates implements AutoCloseable {
         return files;
     }
 
-    private Update update(Step.InstallBundle step, List<Part> parts, Map<String, String> there) {
+    private Update update(
+            SshSession session,
+            Step.InstallBundle step,
+            List<Part> parts,
+            Map<String, String> there)
+            throws IOException, InterruptedException {
         boolean ownRuntime = step.runtime().isEmpty();
         var missing = new ArrayList<Part>();
         var copies = new StringBuilder();
@@ -102,24 +113,57 @@ public final class BundleUpdates implements AutoCloseable {
             if (from == null || !part.entry().path().matches(PLAIN)) {
                 missing.add(part);
             } else {
-                copies.append(part.entry().seconds())
-                        .append(' ')
-                        .append(Integer.toOctalString(part.entry().mode()))
-                        .append(' ')
-                        .append(from)
-                        .append(' ')
-                        .append(part.entry().path())
-                        .append('\n');
+                copies.append(line(part, from)).append('\n');
             }
         }
         leaveCacheOut(missing);
-        String key =
-                missing.stream().map(part -> part.entry().path()).collect(Collectors.joining("\n"));
+
+        var whole = new HashSet<String>();
+        var added = new TarWriter();
+        var key = new StringBuilder(step.bundle().sha256());
+        for (Part part : missing) {
+            String path = part.entry().path();
+            JarDeltas.Patch patch =
+                    path.matches(PLAIN)
+                            ? jars.find(session, step.bundle(), path, there).orElse(null)
+                            : null;
+            key.append('\n').append(path);
+            if (patch == null) {
+                whole.add(path);
+            } else {
+                key.append(' ').append(patch.fromSha256());
+                added.file(path + ".added", 0600, patch.delta().added().toArray());
+                copies.append(line(part, patch)).append('\n');
+            }
+        }
         NodeBundle archive =
-                archives.computeIfAbsent(
-                        step.bundle().sha256() + key, _ -> write(step.bundle(), missing));
-        LOG.debug("update from {}: {} of {} files", step.base(), missing.size(), parts.size());
+                archives.computeIfAbsent(key.toString(), _ -> write(step.bundle(), whole, added));
+        LOG.debug(
+                "update from {}: {} of {} files changed, {} bytes",
+                step.base(),
+                missing.size(),
+                parts.size(),
+                Files.size(archive.archive()));
         return new Update(archive, copies.toString());
+    }
+
+    private static String line(Part part, String from) {
+        TarEntries.Entry entry = part.entry();
+        return String.join(
+                " ",
+                Long.toString(entry.seconds()),
+                Integer.toOctalString(entry.mode()),
+                from,
+                entry.path());
+    }
+
+    private static String line(Part part, JarDeltas.Patch patch) {
+        return patch.delta().ranges().stream()
+                .map(range ->
+                        (range.former() ? "" : "+") + (range.offset() + 1) + ":" + range.length())
+                .collect(
+                        Collectors.joining(
+                                " ", line(part, patch.from()) + " " + part.sha256() + " ", ""));
     }
 
     /// Unless so much else changed that it matters little.
@@ -154,9 +198,8 @@ public final class BundleUpdates implements AutoCloseable {
         return List.copyOf(parts);
     }
 
-    /// All folders and links, and these files.
-    private static NodeBundle write(NodeBundle bundle, List<Part> files) {
-        var wanted = files.stream().map(part -> part.entry().path()).collect(Collectors.toSet());
+    /// All folders and links, these files of the bundle, and the added ones.
+    private static NodeBundle write(NodeBundle bundle, Set<String> wanted, TarWriter added) {
         try {
             Path archive = Files.createTempFile("belt-bundle-", ".tar.gz");
             try (var entries = new TarEntries(bundle.archive());
@@ -166,7 +209,7 @@ public final class BundleUpdates implements AutoCloseable {
                         entries.copy(out);
                     }
                 }
-                out.write(new byte[1024]);
+                out.write(added.finish());
             }
             return new NodeBundle(archive, Sha256.ofFile(archive), bundle.version(), bundle.arch());
         } catch (IOException e) {

@@ -112,8 +112,18 @@ public final class StepScripts {
         trap 'rm -rf ".new-$v" '%s EXIT # also on a full disk
         mkdir -m 755 ".new-$v"
         tar -xzf %s -C ".new-$v" --no-same-owner
-        while read -r time mode from to; do
-            cp "$from" ".new-$v/$to"
+        while read -r time mode from to digest ranges; do
+            if [ -z "$digest" ]; then
+                cp "$from" ".new-$v/$to"
+            else
+                for range in $ranges; do
+                    case $range in +*) file=.new-$v/$to.added ;; *) file=$from ;; esac
+                    range=${range#+}
+                    tail -c "+${range%%:*}" "$file" 2>/dev/null | head -c "${range#*:}"
+                done >".new-$v/$to"
+                rm ".new-$v/$to.added"
+                echo "$digest  .new-$v/$to" | sha256sum -c >/dev/null
+            fi
             chmod "$mode" ".new-$v/$to"
             touch -d "@$time" ".new-$v/$to" # the class cache compares it
         done

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.spi.ToolProvider;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +92,9 @@ class NeighbourCarrierIT {
         for (String version : List.of("1.1", "1.2")) {
             Path lib = Files.createDirectories(folder.resolve("content-" + version + "/lib"));
             Files.write(lib.resolve("library.jar"), library);
+            var classes = new ArrayList<>(IntStream.range(0, 100).boxed().toList());
+            classes.set(40, version.hashCode());
+            Files.write(lib.resolve("belt-core-" + version + ".jar"), FakeBundle.jar(classes));
         }
         install(client, machine, new StepRunner(measuring), FakeBundle.write(folder, "1.1"), "");
 
@@ -102,7 +106,7 @@ class NeighbourCarrierIT {
         install(client, machine, new StepRunner(measuring), newer, "");
 
         assertThat(updated).contains("./bin/beltd 755 ").isEqualTo(said(client, machine, FILES));
-        assertThat(sizes.get(1)).isLessThan(5_000);
+        assertThat(sizes.get(1)).isLessThan(10_000);
         assertThat(sizes.get(2)).isGreaterThan(1_000_000);
     }
 
