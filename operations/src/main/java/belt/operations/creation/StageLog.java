@@ -1,6 +1,7 @@
 package belt.operations.creation;
 
 import belt.core.BeltException;
+import java.util.List;
 
 /// Records the stages of machines. Called from any thread; returns once the line is on the disk.
 public interface StageLog {
@@ -10,14 +11,23 @@ public interface StageLog {
     /// A machine failed to reach the next stage.
     void failed(String machine, BeltException problem);
 
-    /// Records nothing: for machines outside of a creation.
-    static StageLog none() {
+    /// Records in each of them.
+    static StageLog all(List<? extends StageLog> logs) {
         return new StageLog() {
             @Override
-            public void reached(String machine, Stage stage) {}
+            public void reached(String machine, Stage stage) {
+                logs.forEach(log -> log.reached(machine, stage));
+            }
 
             @Override
-            public void failed(String machine, BeltException problem) {}
+            public void failed(String machine, BeltException problem) {
+                logs.forEach(log -> log.failed(machine, problem));
+            }
         };
+    }
+
+    /// Records nothing: for machines outside of a creation.
+    static StageLog none() {
+        return all(List.of());
     }
 }

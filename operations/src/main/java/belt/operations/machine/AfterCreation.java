@@ -8,7 +8,6 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.creation.Creation;
 import belt.operations.creation.Finish;
 import belt.operations.creation.Item;
-import belt.operations.creation.StageLog;
 import belt.operations.invocation.Invocation;
 import belt.operations.ssh.ClusterSsh;
 import belt.provider.Machine;
@@ -75,8 +74,7 @@ public record AfterCreation(
                 left.add(machine);
             }
         }
-        StageLog log = made.creation().<StageLog>map(each -> each).orElse(StageLog.none());
-        return left.isEmpty() ? List.of() : finish.run(left, log);
+        return left.isEmpty() ? List.of() : finish.run(left, made.log());
     }
 
     private static boolean isAtGoal(CreationOperations.Made made, Machine machine, Finish finish) {

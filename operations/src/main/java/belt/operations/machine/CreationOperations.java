@@ -19,6 +19,7 @@ import belt.operations.creation.FreeNames;
 import belt.operations.creation.HostKeyBoot;
 import belt.operations.creation.Rollback;
 import belt.operations.creation.Stage;
+import belt.operations.creation.StageLog;
 import belt.operations.ssh.ClusterSsh;
 import belt.operations.state.Journal;
 import belt.provider.Capability;
@@ -38,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Makes machines through the journal, for every operation that needs some, and resumes or rolls back what was
 /// interrupted. The caller holds the cluster's lock.
@@ -51,7 +53,14 @@ public final class CreationOperations {
     ///
     /// @param creation stays open in the journal until the caller ends it; empty if all machines were there already
     /// @param outcomes one per name, in the order's order
-    public record Made(Optional<Creation> creation, List<Outcome<Machine>> outcomes) {
+    /// @param earlier open creations that had some of the names; they end when all their machines are at the goal
+    public record Made(
+            Optional<Creation> creation, List<Outcome<Machine>> outcomes, List<Creation> earlier) {
+        /// Records a machine's stages in the creation that has it.
+        public StageLog log() {
+            return StageLog.all(Stream.concat(creation.stream(), earlier.stream()).toList());
+        }
+
         /// Whether every machine exists.
         public boolean complete() {
             return outcomes.stream().allMatch(outcome -> outcome instanceof Outcome.Done<Machine>);
@@ -59,11 +68,10 @@ public final class CreationOperations {
 
         /// Closes it if every machine is at the goal; otherwise it stays for `belt resume` and `belt rollback`.
         public void endIfAllAre(Stage goal) {
-            creation.filter(each ->
-                            complete()
-                                    && each.items().stream()
-                                            .allMatch(item -> item.stage().isAtLeast(goal)))
-                    .ifPresent(each -> each.end("done"));
+            Stream.concat(creation.filter(_ -> complete()).stream(), earlier.stream())
+                    .filter(each ->
+                            each.items().stream().allMatch(item -> item.stage().isAtLeast(goal)))
+                    .forEach(each -> each.end("done"));
         }
     }
 
@@ -113,10 +121,15 @@ public final class CreationOperations {
         return provider.plan(machineOrder.request());
     }
 
-    /// Carries out an order. Creations that an earlier run left open are finished first if they are of the same names.
+    /// Carries out an order.
     ///
     /// @param plan the order's plan, not older than the lock
-    public Made make(MachineOrder machineOrder, MachineProvider provider, CreatePlan plan)
+    /// @param earlier what {@link #finishFor} returned
+    public Made make(
+            MachineOrder machineOrder,
+            MachineProvider provider,
+            CreatePlan plan,
+            List<Creation> earlier)
             throws InterruptedException {
         var known = new LinkedHashMap<String, Outcome<Machine>>();
         if (!plan.existing().isEmpty()) {
@@ -142,11 +155,15 @@ public final class CreationOperations {
                 creation,
                 machineOrder.request().names().stream()
                         .flatMap(name -> Optional.ofNullable(known.get(name)).stream())
-                        .toList());
+                        .toList(),
+                earlier);
     }
 
     /// Resumes open creations that have some of these names, until all of their machines exist.
-    public void finishFor(CreateRequest request) throws InterruptedException {
+    ///
+    /// @return those that stay open, since their machines may not be nodes yet
+    public List<Creation> finishFor(CreateRequest request) throws InterruptedException {
+        var resumed = new ArrayList<Creation>();
         Set<String> names = Set.copyOf(request.names());
         for (Creation creation : open()) {
             boolean same = creation.request().names().stream().anyMatch(names::contains);
@@ -154,9 +171,14 @@ public final class CreationOperations {
                 progress.note("going on with the create " + creation.operation() + " first");
                 Made made = resume(creation);
                 OutcomeSummary.require(made.outcomes(), "were not made");
-                made.endIfAllAre(Stage.ADDRESSED);
+                if (BareFinish.WORD.equals(creation.beginning().get(Finish.KEY))) {
+                    made.endIfAllAre(Stage.ADDRESSED);
+                } else {
+                    resumed.add(creation);
+                }
             }
         }
+        return resumed;
     }
 
     /// Resumes one.
@@ -168,7 +190,8 @@ public final class CreationOperations {
                                     context(provider),
                                     creation,
                                     firstBoot(creation, provider.type()))
-                            .run());
+                            .run(),
+                    List.of());
         }
     }
 

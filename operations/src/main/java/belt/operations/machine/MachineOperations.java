@@ -8,6 +8,7 @@ import belt.operations.cluster.ClusterKeys;
 import belt.operations.cluster.MachineLabels;
 import belt.operations.cluster.Providers;
 import belt.operations.creation.ClusterLedger;
+import belt.operations.creation.Creation;
 import belt.operations.creation.OperatorRemoval;
 import belt.operations.creation.Stage;
 import belt.operations.ssh.ClusterSsh;
@@ -96,11 +97,11 @@ public final class MachineOperations {
                                         "up",
                                         new BareFinish().details()),
                                 true);
-        creations.finishFor(machineOrder.request());
+        List<Creation> earlier = creations.finishFor(machineOrder.request());
         try (MachineProvider open =
                 clusterContext.open(provider, machineOrder.options(), progress)) {
             CreationOperations.Made made =
-                    creations.make(machineOrder, open, creations.plan(machineOrder, open));
+                    creations.make(machineOrder, open, creations.plan(machineOrder, open), earlier);
             made.endIfAllAre(Stage.ADDRESSED);
             remember(made.outcomes());
             return made.outcomes();

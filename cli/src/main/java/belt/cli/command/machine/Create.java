@@ -14,6 +14,7 @@ import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.Providers;
+import belt.operations.creation.Creation;
 import belt.operations.creation.Finish;
 import belt.operations.join.Finishes;
 import belt.operations.join.JoinFinish;
@@ -241,7 +242,7 @@ final class Create implements Command {
             List<String> names = machineOrder.request().names();
             progress.expect(names.size());
             var creations = new CreationOperations(clusterContext, progress, finishes::firstBoot);
-            creations.finishFor(machineOrder.request());
+            List<Creation> earlier = creations.finishFor(machineOrder.request());
             try (MachineProvider provider =
                     clusterContext.open(type.name(), machineOrder.options(), progress)) {
                 Account account = provider.check();
@@ -263,7 +264,8 @@ final class Create implements Command {
                 if (plan.count() > 0 && !call.has(bare)) {
                     NodeBundles.requireAny(call.io().environment());
                 }
-                CreationOperations.Made made = creations.make(machineOrder, provider, plan);
+                CreationOperations.Made made =
+                        creations.make(machineOrder, provider, plan, earlier);
                 new AfterCreation(call.invocation(), clusterContext, progress)
                         .go(made, policy, finish);
             }

@@ -32,6 +32,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -77,10 +78,14 @@ final class GenericProvider implements MachineProvider {
         GenericOptions read = GenericOptions.read(options, request.names());
         var existing = new LinkedHashSet<String>();
         var fresh = new ArrayList<String>();
+        var notes = new ArrayList<String>();
         var logins = new LinkedHashMap<String, String>();
         for (String name : request.names()) {
             if (Files.exists(folder().resolve(name))) {
                 existing.add(name);
+                GenericRecord.find(folder().resolve(name))
+                        .flatMap(record -> ignoredLogin(record, read))
+                        .ifPresent(notes::add);
             } else {
                 fresh.add(name);
                 logins.putAll(read.require(name, config()).resolved(name));
@@ -93,7 +98,29 @@ final class GenericProvider implements MachineProvider {
         MachineSpec spec = request.spec().withResolved(logins);
         List<Batch> batches =
                 fresh.isEmpty() ? List.of() : List.of(Batch.of(fresh, spec, Price.ZERO));
-        return new CreatePlan(batches, existing, 1, config().leftOut());
+        notes.addAll(config().leftOut());
+        return new CreatePlan(batches, existing, 1, notes);
+    }
+
+    /// A note if the options name another address or account than a machine's record, which stays.
+    private Optional<String> ignoredLogin(GenericRecord record, GenericOptions wanted) {
+        Login known = record.login();
+        Login told =
+                wanted.addresses().containsKey(record.name())
+                        ? wanted.require(record.name(), config())
+                        : known;
+        String user = Objects.requireNonNullElse(wanted.user(), known.user());
+        if (user.equals(known.user()) && told.address().equals(known.address())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "%1$s stays %2$s@%3$s, not %4$s@%5$s: to change that, belt rm %1$s and create it again"
+                        .formatted(
+                                record.name(),
+                                known.user(),
+                                known.address(),
+                                user,
+                                told.address()));
     }
 
     @Override
