@@ -59,6 +59,12 @@ class CopyToManyIT {
     }
 
     @Test
+    void anotherAddressForAMachineOnRecordIsNotTakenInSilence() {
+        create("x4", "127.0.0.1:2");
+        assertThat(run.err).contains("x4 stays root@127.0.0.1:1, not root@127.0.0.1:2");
+    }
+
+    @Test
     void oneFileToMany() throws IOException {
         Files.writeString(folder.resolve("app.conf"), "new");
         Path target = Files.writeString(there.resolve("app.conf"), "a longer old text");
@@ -115,7 +121,8 @@ class CopyToManyIT {
         try (var end =
                 new RemoteEnd(
                         sshd.client().connect(sshd.target("root")),
-                        new CopyPath(null, "", old.toString()))) {
+                        new CopyPath(null, "", old.toString()),
+                        false)) {
             assertThatThrownBy(() -> end.write(tenBytes, "file", four))
                     .hasMessageEndingWith("cannot be written: 4 of 10 bytes arrived");
         }

@@ -194,6 +194,13 @@ class ExecOnMachinesIT {
             run.belt(0, "exec", "-u", "root", "s[1:2]", "--", "id -u");
             assertThat(run.out).isEqualTo("s[1:2]  2 machines\n  0\n");
 
+            Files.writeString(folder.resolve("app.conf"), "for root");
+            Path onlyRoot = folder.resolve("copied.conf");
+            run.belt(1, "scp", "app.conf", "s1:" + onlyRoot);
+            assertThat(run.err).contains("Permission denied", "belt scp -u root");
+            run.belt(0, "scp", "-u", "root", "app.conf", "s[1:2]:" + onlyRoot);
+            assertThat(onlyRoot).hasContent("for root");
+
             run.env.put("PASSWORD", "wrong one");
             run.belt(255, "exec", "-u", "root", "s[1:2]", "--", "id -u");
             assertThat(run.err)

@@ -62,19 +62,23 @@ public final class RemoteEnd implements End {
 
     private final SshSession session;
     private final CopyPath copyPath;
+    private final boolean asRoot;
     private final OutputCapture errors = new OutputCapture(KEPT);
     private @Nullable FutureTask<ExecResult> reading;
     private volatile boolean read;
 
-    public RemoteEnd(SshSession session, CopyPath copyPath) {
+    /// @param asRoot whether files are read and written as root, with sudo if the account is another one
+    public RemoteEnd(SshSession session, CopyPath copyPath, boolean asRoot) {
+        this.asRoot = asRoot;
         this.session = session;
         this.copyPath = copyPath;
     }
 
-    private static RemoteCommand script(String text, String... words) {
+    private RemoteCommand script(String text, String... words) {
         var all = new java.util.ArrayList<String>(List.of("sh", "-c", text, "sh"));
         all.addAll(List.of(words));
-        return RemoteCommand.of(all).within(LONGEST);
+        RemoteCommand command = RemoteCommand.of(all).within(LONGEST);
+        return asRoot ? command.root() : command;
     }
 
     @Override
@@ -163,6 +167,9 @@ public final class RemoteEnd implements End {
         var failed =
                 new BeltException.OperationFailed(
                         MachineProblem.COPY, node + ":" + copyPath.path() + " " + how);
+        if (how.endsWith("Permission denied") && !asRoot && !session.target().isRoot()) {
+            failed.withDetail("belt scp -u root copies as root, with sudo");
+        }
         DiskTrouble.of(how)
                 .ifPresent(
                         trouble -> failed.withRemedy("belt ssh " + node + " " + trouble.command()));

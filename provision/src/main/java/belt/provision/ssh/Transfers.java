@@ -58,9 +58,18 @@ final class Transfers {
         return reason.isEmpty()
                 ? failure
                 : new BeltException.OperationFailed(
-                        SshProblem.TRANSFER_FAILED,
-                        session.target().node() + ": cannot write " + upload.path() + ": " + reason,
-                        failure);
+                                SshProblem.TRANSFER_FAILED,
+                                session.target().node()
+                                        + ": cannot write "
+                                        + upload.path()
+                                        + ": "
+                                        + reason,
+                                failure)
+                        .withRemedy(
+                                "belt ssh "
+                                        + session.target().node()
+                                        + " df -h "
+                                        + ShellWords.quote(folder));
     }
 
     /// @return the path of the uploaded content before its move; empty if it is in place, or nothing was sent

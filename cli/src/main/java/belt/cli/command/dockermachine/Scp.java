@@ -52,6 +52,9 @@ final class Scp implements Command {
             Opt.flag("-d, --delta").help("only what differs, with rsync on both sides");
     private final Opt<Boolean> quiet = Opt.flag("-q, --quiet").help("show no progress");
 
+    private final Opt<String> user =
+            Opt.text("-u, --user", "USER").help("root: read and write there as root, with sudo");
+
     /// @param verb whether it is `machine scp`, with Docker Machine's exit codes
     Scp(boolean verb) {
         this.verb = verb;
@@ -73,8 +76,10 @@ final class Scp implements Command {
                                 "Each side is a path or [USER@]MACHINE:PATH; relative paths there begin in the account's home.");
         return verb
                 ? spec
-                : spec.options(MachineExec.RETRIES, Globals.CANARY, Globals.MAX_FAIL)
-                        .example(belt + "app.conf @all:/etc/app.conf", "to every machine")
+                : spec.options(user, MachineExec.RETRIES, Globals.CANARY, Globals.MAX_FAIL)
+                        .example(
+                                belt + "-u root app.conf @all:/etc/app.conf",
+                                "to every machine, with sudo")
                         .example(
                                 belt + "a.sh b.sh node1:/srv",
                                 "several, into a folder that is there")
@@ -88,6 +93,10 @@ final class Scp implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        if (asRoot(call) && (call.has(delta) || !call.get(user).equals("root"))) {
+            throw wrong(
+                    "-u takes only root, and not with -d; to log in as another account, write USER@MACHINE:PATH");
+        }
         var fleet = new Fleet(call);
         CopyPath.Machines machines =
                 verb ? name -> List.of(fleet.require(name)) : words -> chosen(call, words);
@@ -136,6 +145,10 @@ final class Scp implements Command {
             return Exit.DONE;
         }
         return many(call, fleet, targets, (_, end) -> copy(call, fleet, sources, end));
+    }
+
+    private boolean asRoot(Call call) {
+        return !verb && call.find(user).isPresent();
     }
 
     /// What is copied.
@@ -245,7 +258,7 @@ final class Scp implements Command {
                             machines,
                             (machine, session) -> {
                                 CopyPath path = Objects.requireNonNull(byMachine.get(machine));
-                                try (End there = new RemoteEnd(session, path)) {
+                                try (End there = new RemoteEnd(session, path, asRoot(call))) {
                                     copy.run(path, there);
                                 }
                                 return true;
@@ -277,7 +290,10 @@ final class Scp implements Command {
         var words = new ArrayList<>(call.arguments());
         String user = path.user().isEmpty() ? "" : path.user() + "@";
         words.set(collecting ? 0 : words.size() - 1, user + "@last-failed:" + path.path());
-        return "belt scp " + (call.has(recursive) ? "-r " : "") + ShellWords.join(words);
+        return "belt scp "
+                + (call.has(recursive) ? "-r " : "")
+                + (asRoot(call) ? "-u root " : "")
+                + ShellWords.join(words);
     }
 
     /// The failure's own code if it is the same everywhere.
@@ -330,7 +346,7 @@ final class Scp implements Command {
         }
     }
 
-    private static End open(Call call, Fleet fleet, CopyPath copyPath) throws InterruptedException {
+    private End open(Call call, Fleet fleet, CopyPath copyPath) throws InterruptedException {
         Machine machine = copyPath.machine();
         if (machine == null) {
             return new LocalEnd(call.io().path(copyPath.path()));
@@ -338,7 +354,8 @@ final class Scp implements Command {
         var client =
                 new ClusterSsh(call.invocation(), fleet.clusterContext().cluster())
                         .client(List.of(machine));
-        return new RemoteEnd(client.connect(CopyPath.target(machine, copyPath.user())), copyPath);
+        return new RemoteEnd(
+                client.connect(CopyPath.target(machine, copyPath.user())), copyPath, asRoot(call));
     }
 
     /// rsync runs belt itself in place of ssh.
