@@ -47,13 +47,15 @@ public final class Examination {
     private final ClusterContext clusterContext;
     private final Apis apis;
     private final Duration window;
+    private final boolean quiet;
     private final Random random = new Random();
 
     public Examination(ClusterContext clusterContext, Apis apis) {
-        this(clusterContext, apis, WINDOW);
+        this(clusterContext, apis, WINDOW, false);
     }
 
-    private Examination(ClusterContext clusterContext, Apis apis, Duration window) {
+    private Examination(ClusterContext clusterContext, Apis apis, Duration window, boolean quiet) {
+        this.quiet = quiet;
         this.clusterContext = clusterContext;
         this.apis = apis;
         this.window = window;
@@ -61,11 +63,16 @@ public final class Examination {
 
     /// One that takes a second, or two if not all probes arrive, and says nothing.
     static Examination brief(ClusterContext clusterContext, Apis apis) {
-        return new Examination(clusterContext, apis, BRIEF_WINDOW);
+        return new Examination(clusterContext, apis, BRIEF_WINDOW, true);
+    }
+
+    /// One of the usual length that says nothing.
+    static Examination quiet(ClusterContext clusterContext, Apis apis) {
+        return new Examination(clusterContext, apis, WINDOW, true);
     }
 
     private void say(String text) {
-        if (window.equals(BRIEF_WINDOW)) {
+        if (quiet) {
             clusterContext.invocation().out().detail(text);
         } else {
             clusterContext.invocation().out().say(text);

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class JoinCheck {
     private static final Duration PATIENCE = Duration.ofSeconds(4);
 
+    /// Once probes were lost: nodes that have just started may be too busy for the short window.
+    private static final Duration CONFIRMING = Duration.ofSeconds(10);
+
     /// So many of the new nodes, and of the others.
     private static final int SOME = 3;
 
@@ -26,6 +29,7 @@ public final class JoinCheck {
     private final Apis apis;
     private final Thread thread;
     private final Instant begun;
+    private volatile boolean suspect;
     private final AtomicReference<@Nullable Finding> found = new AtomicReference<>();
 
     private JoinCheck(ClusterContext clusterContext, Apis apis, List<Machine> machines) {
@@ -62,10 +66,10 @@ public final class JoinCheck {
             return;
         }
         try {
-            Examination.brief(clusterContext, apis).run(machines).findings().stream()
-                    .filter(each -> each.cause().losesPackets())
-                    .findFirst()
-                    .ifPresent(found::set);
+            suspect = findLoss(Examination.brief(clusterContext, apis), machines).isPresent();
+            if (suspect) {
+                findLoss(Examination.quiet(clusterContext, apis), machines).ifPresent(found::set);
+            }
         } catch (BeltException e) {
             clusterContext.invocation().out().detail("paths not probed: " + e.getMessage());
         } catch (InterruptedException e) {
@@ -73,11 +77,21 @@ public final class JoinCheck {
         }
     }
 
+    private static Optional<Finding> findLoss(Examination examination, List<Machine> machines)
+            throws InterruptedException {
+        return examination.run(machines).findings().stream()
+                .filter(each -> each.cause().losesPackets())
+                .findFirst();
+    }
+
     /// Waits for the end, and warns of the first thing that keeps containers on these nodes apart.
     public void report() throws InterruptedException {
         Duration left = PATIENCE.minus(Duration.between(begun, now()));
         if (left.isPositive()) {
             thread.join(left);
+        }
+        if (suspect) {
+            thread.join(CONFIRMING);
         }
         thread.interrupt();
         Optional.ofNullable(found.get())
