@@ -182,6 +182,9 @@ public final class Belt {
             io.out().print(CommandHelp.text(spec));
             return Exit.DONE;
         }
+        if (spec.takesNodes()) {
+            values = values.withNodesAsArguments();
+        }
         var call = Call.of(spec, values, io, tree, interrupts);
         if (spec.reach() != Spec.Reach.PASS_THROUGH) {
             ArgumentSyntax.check(spec, values.arguments());

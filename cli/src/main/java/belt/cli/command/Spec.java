@@ -63,6 +63,7 @@ public final class Spec {
     private String noPlan = "";
     private boolean recorded = true;
     private boolean hidden;
+    private boolean takesNodes;
     private ToIntFunction<BeltException> exits = Exit::of;
     private Function<String, Optional<BeltException>> strangers = _ -> Optional.empty();
 
@@ -83,6 +84,17 @@ public final class Spec {
     public Spec arguments(String syntax) {
         this.arguments = syntax;
         return this;
+    }
+
+    /// Sets arguments that select nodes and mean all of them where they are missing: `--host` may stand in their place.
+    public Spec nodeArguments(String syntax) {
+        this.takesNodes = true;
+        return arguments(syntax);
+    }
+
+    /// Whether its arguments select the nodes that it works on.
+    public boolean takesNodes() {
+        return takesNodes;
     }
 
     /// Adds options.

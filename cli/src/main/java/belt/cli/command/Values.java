@@ -1,6 +1,7 @@
 package belt.cli.command;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,16 @@ public record Values(
     /// Whether the option stands on the command line itself.
     public boolean given(Opt<?> option) {
         return options.containsKey(option);
+    }
+
+    /// The same with the words of `--host` as arguments, if there are no others.
+    public Values withNodesAsArguments() {
+        if (!arguments.isEmpty() || !given(Globals.NODES)) {
+            return this;
+        }
+        var others = new HashMap<>(options);
+        others.remove(Globals.NODES);
+        return new Values(others, find(Globals.NODES).orElseThrow(), env);
     }
 
     /// An option as it was given, with its long name; empty if it was not given.

@@ -24,7 +24,7 @@ final class CertRenew implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.NODES, "cert renew", "Give operator and nodes new certificates")
-                .arguments("[NODE…]")
+                .nodeArguments("[NODE…]")
                 .example("belt cert renew", "those that end within 30 days or are not good")
                 .example("belt cert renew node1", "this one, however young its certificate is")
                 .note(

@@ -38,13 +38,13 @@ final class CertStatus implements Command {
                                         Spec.Group.NODES,
                                         "cert verify",
                                         "Check the certificates that nodes present")
-                                .arguments("[NODE…]")
+                                .nodeArguments("[NODE…]")
                                 .example("belt cert verify", "all nodes: dates, CA and address")
                         : Spec.of(
                                         Spec.Group.NODES,
                                         "cert status",
                                         "Show how long certificates are valid")
-                                .arguments("[NODE…]")
+                                .nodeArguments("[NODE…]")
                                 .example(
                                         "belt cert status",
                                         "the operator's, and those on record of the nodes")

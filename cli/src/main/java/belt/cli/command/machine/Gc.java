@@ -50,7 +50,7 @@ final class Gc implements Command {
                         Spec.Group.MACHINES,
                         "gc",
                         "Find and remove machines that belt made and nobody knows any more")
-                .arguments("[SELECTOR…]")
+                .nodeArguments("[SELECTOR…]")
                 .options(driver, strangers)
                 .example("belt gc --plan", "what there is, how old, and what it costs")
                 .example("belt gc", "removes them, after a question")

@@ -56,7 +56,7 @@ final class NodeUpgradeCommand implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.NODES, "node upgrade", "Upgrade nodes while their services go on")
-                .arguments("[NODE…]")
+                .nodeArguments("[NODE…]")
                 .options(engine, system, reboot, batch, version, Globals.CANARY, Globals.MAX_FAIL)
                 .example("belt node upgrade", "all workers get this belt's beltd")
                 .example(
