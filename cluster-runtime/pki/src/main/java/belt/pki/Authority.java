@@ -55,6 +55,7 @@ final class Authority {
 
     private final X509Certificate certificate;
     private final PrivateKey key;
+    private final PrivateKey signingKey;
     private final InstantSource clock;
     private final X500Name issuer;
     private final AuthorityKeyIdentifier keyIdentifier;
@@ -63,6 +64,7 @@ final class Authority {
     Authority(X509Certificate certificate, PrivateKey key, InstantSource clock) {
         this.certificate = certificate;
         this.key = key;
+        this.signingKey = Ecdsa.prepared(key);
         this.clock = clock;
         this.issuer = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
         this.keyIdentifier =
@@ -144,8 +146,8 @@ final class Authority {
                 new X509v3CertificateBuilder(
                         issuer,
                         new BigInteger(SERIAL_BITS, random),
-                        Date.from(now.minus(NodeIdentity.BACKDATED)),
-                        Date.from(until),
+                        CertificateTime.of(now.minus(NodeIdentity.BACKDATED)),
+                        CertificateTime.of(until),
                         content.subject(),
                         SubjectPublicKeyInfo.getInstance(owner.getEncoded()));
         try {
@@ -153,7 +155,7 @@ final class Authority {
         } catch (IOException e) {
             throw new BeltException.Bug("cannot lay out a certificate", e);
         }
-        return new IssuedCertificate(Pem.block("CERTIFICATE", signed(builder, key)), until);
+        return new IssuedCertificate(Pem.block("CERTIFICATE", signed(builder, signingKey)), until);
     }
 
     /// A request to certify this authority's key, in PEM.

@@ -3,6 +3,7 @@ package belt.pki;
 import belt.core.BeltException;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
+import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
@@ -11,6 +12,7 @@ import java.security.PublicKey;
 import java.security.Security;
 import java.security.Signature;
 import java.security.SignatureException;
+import java.security.interfaces.ECPrivateKey;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Optional;
 
@@ -38,6 +40,19 @@ final class Ecdsa {
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
             throw new BeltException.Bug("every Java has P-256", e);
+        }
+    }
+
+    /// The key in the form of the provider that signs, which would otherwise convert it for each signature.
+    static PrivateKey prepared(PrivateKey key) {
+        Provider fast = Security.getProvider(NATIVE);
+        if (fast == null || !(key instanceof ECPrivateKey)) {
+            return key;
+        }
+        try {
+            return (PrivateKey) KeyFactory.getInstance("EC", fast).translateKey(key);
+        } catch (GeneralSecurityException _) {
+            return key; // signing says what is wrong with it
         }
     }
 

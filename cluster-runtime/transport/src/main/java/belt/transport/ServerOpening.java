@@ -7,6 +7,7 @@ import belt.pki.Member;
 import belt.pki.Pem;
 import belt.pki.PkiProblem;
 import io.netty.handler.ssl.ApplicationProtocolNames;
+import io.netty.handler.ssl.OpenSslSession;
 import io.netty.handler.ssl.SslHandler;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
@@ -75,9 +76,13 @@ final class ServerOpening implements StreamHandler.Opening {
 
     /// Parsed from the bytes, so that the TLS session, which lives as long as the stream, stays small.
     private static List<X509Certificate> chain(SslHandler ssl) throws CertificateRejected {
+        var session = ssl.engine().getSession();
+        if (session instanceof OpenSslSession boring && !boring.hasPeerCertificates()) {
+            return List.of(); // every joining node: spare the exception
+        }
         var chain = new ArrayList<X509Certificate>();
         try {
-            for (Certificate each : ssl.engine().getSession().getPeerCertificates()) {
+            for (Certificate each : session.getPeerCertificates()) {
                 chain.add(Pem.certificate(each.getEncoded()));
             }
         } catch (SSLPeerUnverifiedException e) {

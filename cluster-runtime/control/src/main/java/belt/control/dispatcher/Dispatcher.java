@@ -159,6 +159,7 @@ public final class Dispatcher implements AutoCloseable {
                 case Event.Closed(var link) -> closed(link);
             }
         }
+        liveness.flush();
         intake.flush();
         networks.publish(); // before the tasks that need them
         drain.published();

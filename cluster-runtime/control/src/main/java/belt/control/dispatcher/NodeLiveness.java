@@ -55,6 +55,9 @@ final class NodeLiveness {
     /// Nodes that were not heard since this manager became leader, or was stopped for long.
     private final Set<NodeId> awaited = new HashSet<>();
 
+    /// Nodes that are READY at the next {@link #flush}.
+    private final List<SoftChange.NodeSeen> arrived = new ArrayList<>();
+
     private long lastArrival;
     private long lastCheck;
     private long overloadedUntil;
@@ -119,22 +122,17 @@ final class NodeLiveness {
             actions.add(described);
             describing.put(node.id(), described);
         }
-        Runnable ready =
-                () ->
-                        store.soft(
-                                List.of(
-                                        new SoftChange.NodeSeen(
-                                                node.id(),
-                                                new NodeStatus(
-                                                        NodeState.READY, "", hello.address()))));
+        var ready =
+                new SoftChange.NodeSeen(
+                        node.id(), new NodeStatus(NodeState.READY, "", hello.address()));
         if (actions.isEmpty()) {
-            ready.run();
+            arrived.add(ready);
         } else {
             proposer.proposeBatched(actions)
                     .whenComplete((_, failure) -> {
                         describing.remove(node.id(), described);
                         if (failure == null) {
-                            ready.run();
+                            store.soft(List.of(ready));
                             if (returns) {
                                 LOG.info(
                                         "node {} ({}) is ready again",
@@ -152,6 +150,14 @@ final class NodeLiveness {
         }
     }
 
+    /// Publishes the nodes that have connected as one change: each change wakes every control loop.
+    void flush() {
+        if (!arrived.isEmpty()) {
+            store.soft(arrived);
+            arrived.clear();
+        }
+    }
+
     void seen(NodeId id, long nowNanos) {
         awaited.remove(id);
         lastSeen.put(id, nowNanos);
@@ -166,6 +172,7 @@ final class NodeLiveness {
     }
 
     void leave(NodeId id) {
+        flush();
         down(id, "node left the swarm", System.nanoTime());
     }
 

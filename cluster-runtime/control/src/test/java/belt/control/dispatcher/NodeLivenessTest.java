@@ -242,6 +242,7 @@ class NodeLivenessTest {
                         node.status().address(),
                         List.of());
         liveness.connected(node, hello, link, now);
+        liveness.flush();
     }
 
     private NodeState state() {

@@ -148,7 +148,7 @@ record Form(
                     o.endNested(start);
                 },
                 i -> RecordCodec.any(type).read(i.readNested()),
-                () -> RecordCodec.any(type).read(new WireReader(new byte[0])));
+                () -> RecordCodec.any(type).empty());
     }
 
     private static Form choice(Class<?> type) {
@@ -174,6 +174,6 @@ record Form(
                     }
                     return RecordCodec.any(cases[(int) n]).read(nested);
                 },
-                () -> RecordCodec.any(cases[0]).read(new WireReader(new byte[0])));
+                () -> RecordCodec.any(cases[0]).empty());
     }
 }

@@ -26,6 +26,7 @@ public final class RecordCodec<T> {
     private final Class<T> type;
     private final Field[] fields;
     private final MethodHandle constructor;
+    private volatile @Nullable T empty;
 
     private RecordCodec(Class<T> type) {
         if (!type.isRecord()) {
@@ -83,6 +84,16 @@ public final class RecordCodec<T> {
     /// @throws MalformedException if it is none
     public T decode(byte[] bytes) {
         return read(new WireReader(bytes));
+    }
+
+    /// The record whose fields are all missing. Every nested record that is written is compared with it.
+    T empty() {
+        T known = empty;
+        if (known == null) {
+            known = decode(new byte[0]);
+            empty = known;
+        }
+        return known;
     }
 
     /// Reads a record from the rest of the reader.
