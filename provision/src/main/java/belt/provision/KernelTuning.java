@@ -9,6 +9,7 @@ import belt.templates.NodeFile;
 import belt.templates.NodeFileRenderer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -22,11 +23,11 @@ public final class KernelTuning {
     private KernelTuning() {}
 
     /// The facts that the plans need.
-    public static FactsReader.Request request(SysctlProfile profile) {
+    public static FactsReader.Request request() {
         return new FactsReader.Request(
                 List.of(NodePaths.CONFIG_DIR, NodePaths.SYSCTL_DIR, NodePaths.SYSCTL_OFF),
                 List.of(NodePaths.SYSCTL, NodePaths.SYSCTL_REFUSED, NodePaths.SYSCTL_BEFORE),
-                profile.keys(),
+                SysctlProfile.keys(),
                 List.of());
     }
 
@@ -51,7 +52,9 @@ public final class KernelTuning {
     static List<Step> steps(HostFacts facts, SysctlProfile profile, NodeFileRenderer renderer) {
         SysctlProfile.Fit fit = profile.fit(facts);
         var steps = new ArrayList<Step>();
-        String text = renderer.render(new NodeFile.SysctlDropIn(profile.describe(), fit.dropIn()));
+        String text =
+                renderer.render(
+                        new NodeFile.SysctlDropIn(profile.on(facts).describe(), fit.dropIn()));
         // first: it looks up in the old drop-in what belt found once
         if (!fit.toApply().isEmpty()) {
             steps.add(new Step.Sysctl(fit.toApply()));
@@ -76,8 +79,17 @@ public final class KernelTuning {
         return text.lines().filter(line -> !line.startsWith("#")).collect(Collectors.joining("\n"));
     }
 
-    /// The values from before belt's first change, by key; empty if belt has changed none.
+    /// The values from before belt's first change, by key; empty if belt has changed none. Under an engine forwarding
+    /// stays as it is.
     public static Map<String, String> original(HostFacts facts) {
+        var values = new HashMap<>(recorded(facts));
+        if (facts.engine().installed()) {
+            values.computeIfPresent("net.ipv4.ip_forward", facts.kernel()::getOrDefault);
+        }
+        return values;
+    }
+
+    private static Map<String, String> recorded(HostFacts facts) {
         return facts.content(NodePaths.SYSCTL_BEFORE).stream()
                 .flatMap(String::lines)
                 .map(line -> line.split("=", 2))

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The kernel profile of a node, sized from the cluster. The neighbour table was the first to overflow at a few
@@ -18,6 +20,7 @@ import java.util.stream.Collectors;
 public record SysctlProfile(int nodes, int tasksPerNode) {
     private static final long FLOOR = 8192;
     private static final int USUAL_TASKS = 100;
+    private static final Pattern SIZED = Pattern.compile("for up to (\\d{1,9}) neighbours");
 
     /// The profile for a cluster with the usual number of tasks.
     public static SysctlProfile ofCluster(int nodes) {
@@ -46,6 +49,13 @@ public record SysctlProfile(int nodes, int tasksPerNode) {
     /// change every other node's file.
     public String describe() {
         return "up to " + neighbours() / 2 + " neighbours";
+    }
+
+    /// This profile, or the larger one that the machine's drop-in was written for: an operator has prepared it for growth.
+    SysctlProfile on(HostFacts facts) {
+        Matcher sized = SIZED.matcher(facts.content(NodePaths.SYSCTL).orElse(""));
+        var before = sized.find() ? new SysctlProfile(Integer.parseInt(sized.group(1)), 0) : this;
+        return before.neighbours() > neighbours() ? before : this;
     }
 
     /// `net.ipv4.neigh.default.gc_thresh3`: a power of two, at least twice of nodes plus their tasks, at least 8192.
@@ -96,9 +106,9 @@ public record SysctlProfile(int nodes, int tasksPerNode) {
                 .toList();
     }
 
-    /// The keys to read.
-    List<String> keys() {
-        return settings().stream().map(Setting::key).toList();
+    /// The keys to read: those of every size.
+    static List<String> keys() {
+        return ofCluster(Integer.MAX_VALUE).settings().stream().map(Setting::key).toList();
     }
 
     /// Compares with a machine, key by key.
@@ -108,7 +118,9 @@ public record SysctlProfile(int nodes, int tasksPerNode) {
                         .orElse("")
                         .lines()
                         .collect(Collectors.toSet());
-        return settings().stream().map(each -> compare(each, facts.kernel(), refused)).toList();
+        return on(facts).settings().stream()
+                .map(each -> compare(each, facts.kernel(), refused))
+                .toList();
     }
 
     private static KernelValue compare(

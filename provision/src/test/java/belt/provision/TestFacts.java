@@ -30,7 +30,7 @@ final class TestFacts {
     private final Map<String, String> kernel = new HashMap<>();
 
     TestFacts() {
-        new SysctlProfile(1, 1).keys().forEach(key -> kernel.put(key, "999999999"));
+        SysctlProfile.keys().forEach(key -> kernel.put(key, "999999999"));
         kernel.put("net.ipv4.ip_forward", "1");
     }
 

@@ -113,7 +113,7 @@ public record Tuning(ClusterContext clusterContext, SysctlProfile profile) {
 
     private HostFacts facts(SshSession session) throws InterruptedException {
         var clock = clusterContext.invocation().environment().clock();
-        return new FactsReader(clock).read(session, KernelTuning.request(profile));
+        return new FactsReader(clock).read(session, KernelTuning.request());
     }
 
     private void carryOut(SshSession session, Plan plan) throws InterruptedException {

@@ -40,7 +40,7 @@ final class Tune implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.NODES, "tune", "Compare and set the kernel values of nodes")
-                .arguments("[SELECTOR…]")
+                .nodeArguments("[SELECTOR…]")
                 .options(nodes, revert)
                 .example("belt tune --plan", "what differs from the profile")
                 .example("belt tune --nodes 3000", "before the cluster grows")
@@ -103,7 +103,12 @@ final class Tune implements Command {
         boolean back = call.has(revert);
         String what = back ? "Set the original kernel values of " : "Set the kernel values of ";
         call.prompt().confirm(what + Words.count(machines.size(), "node") + "?");
-        String again = back ? call.again("--revert") : call.again();
+        String again =
+                back
+                        ? call.again("--revert")
+                        : call.again(
+                                call.find(nodes).map(n -> "--nodes " + n).stream()
+                                        .toArray(String[]::new));
         try (var _ = call.interrupts().during(again);
                 var _ = MachineOperations.lock(clusterContext, "tune");
                 Progress progress = call.progress("tune")) {
