@@ -164,8 +164,12 @@ final class Wire implements AutoCloseable {
                 };
         if (e instanceof SSLException) {
             String trouble = hasExpired(e) ? "its certificate has expired" : why;
-            return new BeltException.Unreachable(
-                    ClientProblem.TLS, place() + ": the TLS handshake failed: " + trouble, e);
+            var failed =
+                    new BeltException.Unreachable(
+                            ClientProblem.TLS,
+                            place() + ": the TLS handshake failed: " + trouble,
+                            e);
+            return hasExpired(e) ? failed.withRemedy("belt cert verify") : failed;
         }
         return new BeltException.Unreachable(ClientProblem.UNREACHABLE, place() + ": " + why, e);
     }

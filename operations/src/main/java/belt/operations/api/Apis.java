@@ -299,7 +299,7 @@ public final class Apis implements AutoCloseable {
         if (!expiryChecked) {
             expiryChecked = true;
             new CertificateInspector(ClusterContext.of(invocation, cluster))
-                    .warnings(machine)
+                    .warnings(List.of(machine))
                     .forEach(invocation.out()::warn);
         }
     }
@@ -379,7 +379,11 @@ public final class Apis implements AutoCloseable {
                                 + " answers";
         return new BeltException.Unreachable(SwarmProblem.NOBODY_ANSWERS, who)
                 .withDetail(some)
-                .withRemedy("belt ls");
+                .withRemedy(
+                        reasons.values().stream()
+                                .flatMap(reason -> reason.remedy().stream())
+                                .findFirst()
+                                .orElse("belt ls"));
     }
 
     @Override

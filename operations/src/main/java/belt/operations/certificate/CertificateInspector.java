@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param clusterContext the cluster
 public record CertificateInspector(ClusterContext clusterContext) {
+    private static final int MAX_WARNINGS = 5;
+
     /// The operator's certificates and, from the records, those of the machines' APIs. No machine is asked.
     public List<CertificateStatus> recorded(Collection<Machine> machines) {
         Instant now = now();
@@ -64,11 +66,12 @@ public record CertificateInspector(ClusterContext clusterContext) {
         return List.copyOf(all);
     }
 
-    /// Warnings about the certificates that a command on this machine's API relies on, from 30 days before their end.
-    public List<String> warnings(Machine machine) {
+    /// Warnings about the certificates that a command on these machines' APIs relies on, from 30 days before their end.
+    public List<String> warnings(Collection<Machine> machines) {
         Instant now = now();
-        return recorded(List.of(machine)).stream()
+        return recorded(machines).stream()
                 .filter(each -> each.end().filter(end -> isNear(now, end)).isPresent())
+                .limit(MAX_WARNINGS)
                 .map(each -> warning(each, now))
                 .toList();
     }

@@ -8,6 +8,7 @@ import belt.cli.command.Spec;
 import belt.core.Words;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
+import belt.operations.certificate.CertificateInspector;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.doctor.Diagnosis;
 import belt.operations.doctor.Examination;
@@ -28,7 +29,7 @@ final class Doctor implements Command {
                         Spec.Group.OBSERVE,
                         "doctor",
                         "Find out why containers on different nodes do not reach each other")
-                .arguments("[NODE…]")
+                .nodeArguments("[NODE…]")
                 .options(fix)
                 .example("belt doctor", "all nodes, and the paths between them")
                 .example("belt doctor node1 node4", "only these two")
@@ -42,6 +43,7 @@ final class Doctor implements Command {
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         List<Machine> machines = NodeSelection.orAllNodes(call.invocation(), call.arguments());
+        new CertificateInspector(clusterContext).warnings(machines).forEach(call.out()::warn);
         try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
             var examination = new Examination(clusterContext, apis);
             Diagnosis diagnosis = examination.runInTurn(machines);
