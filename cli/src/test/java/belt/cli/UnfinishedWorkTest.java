@@ -93,6 +93,47 @@ class UnfinishedWorkTest {
     }
 
     @Test
+    void theHintAfterAnInterruptedUpgradeIsItsWholeCommand() {
+        String command = "belt manager upgrade --size 2gb 'node[1:3]'";
+        world.api().label("node2", "belt.upgrading", command);
+        run.belt(0, "node", "ls");
+        assertThat(run.err).contains("if none runs: " + command);
+    }
+
+    @Test
+    void aCreateThatFailsAgainStaysOpen() throws IOException {
+        Path bundles = Files.createDirectory(folder.resolve("world/bundle"));
+        Files.writeString(bundles.resolve("beltd-0.1.0-linux-amd64.tar.gz"), "never sent");
+        for (int time = 0; time < 2; time++) {
+            assertThat(run.run("create", "-y", "--timeout", "1s", "512mb", "deaf")).isNotZero();
+            assertThat(run.err).contains("does not answer");
+            run.belt(0, "resume", "--plan");
+            assertThat(run.out).contains("deaf");
+        }
+        run.belt(0, "create", "-y", "--bare", "512mb", "deaf");
+        run.belt(0, "resume", "--plan");
+        assertThat(run.out).doesNotContain("deaf");
+    }
+
+    @Test
+    void aServiceThatCanRunNowhereElseIsNotStopped() {
+        world.api().pinWeb("node1");
+        run.belt(6, "node", "replace", "-y", "node1", "node3");
+        assertThat(run.err).contains("service web can run on no other node", "--constraint-rm");
+        run.belt(10, "node", "upgrade", "-y", "--reboot", "node1");
+        assertThat(run.err).contains("belt node update --availability drain node1");
+        assertThat(changes()).isEmpty();
+    }
+
+    @Test
+    void theOptionForNodesNarrowsWhatWouldBeAllOfThem() {
+        run.belt(0, "node", "upgrade", "-n", "node1", "--reboot", "--plan");
+        assertThat(run.out).contains("node1").doesNotContain("node2");
+        run.belt(0, "cert", "renew", "--host", "node2", "--plan");
+        assertThat(run.out).contains("node2").doesNotContain("node1");
+    }
+
+    @Test
     void aManagerOutOfReachIsNotDemoted() {
         world.api().threeManagers();
         run.belt(7, "manager", "upgrade", "-y", "--timeout", "1s", "node2");

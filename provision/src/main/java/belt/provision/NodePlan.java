@@ -12,7 +12,16 @@ import java.util.Optional;
 /// @param plan the steps
 /// @param reached stage → the number of steps after which it is reached
 /// @param promises conditions that must hold before the node is ready
-record NodePlan(Plan plan, Map<NodeStage, Integer> reached, List<Promise> promises) {
+/// @param rollback the way back if another version of beltd does not start; empty if the version stays
+record NodePlan(
+        Plan plan,
+        Map<NodeStage, Integer> reached,
+        List<Promise> promises,
+        Optional<Rollback> rollback) {
+    /// @param version the one that ran before
+    /// @param steps start it again; the last one waits for it
+    record Rollback(String version, List<Step> steps) {}
+
     /// @param until waits for the condition
     /// @param cure a step to try once if it does not hold; empty for none
     record Promise(Step.WaitFor until, Optional<Step> cure) {}

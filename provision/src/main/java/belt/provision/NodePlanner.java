@@ -58,6 +58,7 @@ final class NodePlanner {
     private final NodeDaemon beltd;
     private final List<Step> steps = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    private Optional<NodePlan.Rollback> rollback = Optional.empty();
 
     NodePlanner(NodeFileRenderer renderer, HostFacts facts, NodeSpec spec, String login) {
         this.renderer = renderer;
@@ -97,7 +98,7 @@ final class NodePlanner {
                         NodePaths.SYSCTL_REFUSED,
                         NodePaths.SYSTEM,
                         OwnHostKey.FILE),
-                spec.kernel().keys(),
+                SysctlProfile.keys(),
                 spec.software().images().stream().map(NodeSpec.ImageArchive::reference).toList());
     }
 
@@ -122,7 +123,10 @@ final class NodePlanner {
         }
         images();
         return new NodePlan(
-                new Plan(spec.name(), steps, notes), reached, promises(bundle.isPresent()));
+                new Plan(spec.name(), steps, notes),
+                reached,
+                promises(bundle.isPresent()),
+                rollback);
     }
 
     /// The daemons that must answer in the end, also if the plan is empty. A hanging beltd may be restarted, since its
@@ -209,19 +213,22 @@ final class NodePlanner {
         }
     }
 
-    private void beltd(NodeBundle bundle) {
+    private void beltd(NodeBundle offered) {
         if (!login.equals("root") && !facts.beltd().loginInGroup()) {
             steps.add(new Step.JoinGroup(login, "belt"));
         }
         networkTools();
+        String config = renderer.render(config());
+        boolean edited = differs(NodePaths.CONFIG, config, 0644);
+        // another configuration may be one that the installed version cannot read
+        NodeBundle bundle = edited ? offered : installedOr(offered);
         if (!bundle.sha256().equals(facts.beltd().bundles().get(bundle.version()))) {
             installBundle(bundle);
         }
         if (!facts.beltd().current().equals(bundle.version())) {
             steps.add(new Step.Link(NodePaths.CURRENT, bundle.version()));
+            planRollback();
         }
-        String config = renderer.render(config());
-        boolean edited = differs(NodePaths.CONFIG, config, 0644);
         file(NodePaths.CONFIG, config, 0644);
         String tls = tls();
         String unit = "";
@@ -234,6 +241,29 @@ final class NodePlanner {
         }
         startBeltd(Sha256.ofText(bundle.sha256() + config + tls + unit), edited);
         removeOldBundles(bundle);
+    }
+
+    private NodeBundle installedOr(NodeBundle offered) {
+        String current = facts.beltd().current();
+        String sha256 = facts.beltd().bundles().get(current);
+        return sha256 != null && spec.software().bundles().keepsInstalled()
+                ? new NodeBundle(offered.archive(), sha256, current, offered.arch())
+                : offered;
+    }
+
+    private void planRollback() {
+        String former = facts.beltd().current();
+        if (facts.beltd().bundles().containsKey(former)) {
+            rollback =
+                    Optional.of(
+                            new NodePlan.Rollback(
+                                    former,
+                                    List.of(
+                                            new Step.Remove(List.of(NodePaths.APPLIED)),
+                                            new Step.Link(NodePaths.CURRENT, former),
+                                            beltd.run(Action.RESTART),
+                                            beltd.awaitAnswer())));
+        }
     }
 
     /// Small systems lack tar. Alpine's libc cannot run the bundle's Java.

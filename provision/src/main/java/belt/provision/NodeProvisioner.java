@@ -22,8 +22,10 @@ import belt.templates.NodeFileRenderer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Turns machines into nodes: facts, then a plan, then its execution. Running it again finds nothing to do; running it
 /// after an interruption completes the rest.
@@ -179,7 +181,7 @@ public final class NodeProvisioner {
                 OwnHostKey.make(session, client).ifPresent(notes::add);
             }
             NodePlan planned = nodePlan(facts, wanted.spec(), wanted.target().user());
-            notes.addAll(run(session, planned.plan(), stages(planned, listener), limits.stop()));
+            notes.addAll(runOrRollBack(session, planned, listener, limits.stop()));
             var steps = new ArrayList<>(planned.plan().steps());
             for (NodePlan.Promise promise : planned.promises()) {
                 steps.addAll(ensurePromise(session, promise, listener, limits.stop()));
@@ -187,6 +189,35 @@ public final class NodeProvisioner {
             listener.onStage().accept(node, NodeStage.READY);
             var done = new Plan(node, steps, planned.plan().notes());
             return new Provisioned(!done.isEmpty(), done.lines(), notes);
+        }
+    }
+
+    /// Where a new version of beltd does not start, the former one runs again, and the failure says so.
+    private List<String> runOrRollBack(
+            SshSession session, NodePlan planned, Listener listener, StopRequest stop)
+            throws InterruptedException {
+        var last = new AtomicReference<@Nullable Step>();
+        try {
+            return run(
+                    session,
+                    planned.plan(),
+                    stages(planned, listener).andThen(event -> last.set(event.step())),
+                    stop);
+        } catch (BeltException.OperationFailed e) {
+            NodePlan.Rollback back = planned.rollback().orElseThrow(() -> e);
+            if (!back.steps().getLast().equals(last.get())) {
+                throw e;
+            }
+            String result = "; beltd " + back.version() + " runs again";
+            try {
+                var plan = new Plan(planned.plan().node(), back.steps(), List.of());
+                runner.run(session, plan, listener.onEvent(), stop);
+            } catch (BeltException.OperationFailed _) {
+                result = "; beltd " + back.version() + " does not start either";
+            }
+            var told = new BeltException.OperationFailed(e.code(), e.getMessage() + result, e);
+            e.detail().ifPresent(told::withDetail);
+            throw told;
         }
     }
 

@@ -79,6 +79,26 @@ public record NodeSpec(
             return true;
         }
 
+        /// Whether a machine keeps the version that it has, as long as its configuration stays the same.
+        default boolean keepsInstalled() {
+            return false;
+        }
+
+        /// The same bundles, for work that is no upgrade.
+        default BundleSource keepingInstalled() {
+            return new BundleSource() {
+                @Override
+                public Optional<NodeBundle> find(String arch) {
+                    return BundleSource.this.find(arch);
+                }
+
+                @Override
+                public boolean keepsInstalled() {
+                    return true;
+                }
+            };
+        }
+
         /// beltd is not installed, for machines that only get an engine.
         static BundleSource none() {
             return new BundleSource() {

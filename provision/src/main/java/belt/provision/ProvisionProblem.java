@@ -28,7 +28,8 @@ public enum ProvisionProblem implements ProblemCode {
     NO_BUNDLE(
             "provision.no-bundle",
             "Build it with ./belt version on a host of the machine's architecture, then run belt resume"),
-    BUNDLE_DAMAGED("provision.bundle-damaged", "Build the node bundle again"),
+    BUNDLE_DAMAGED(
+            "provision.bundle-damaged", "Copy or build the node bundle again, with its .sha256"),
     SERVICE_DID_NOT_START(
             "provision.service-did-not-start",
             "Read the daemon's last log lines; belt logs --unit beltd NODE shows more"),

@@ -169,6 +169,35 @@ class NodePlannerTest {
     }
 
     @Test
+    void aNewCertificateLeavesTheVersionAlone() {
+        TestFacts facts = converged(new TestFacts());
+        var newer = new NodeBundle(Path.of("beltd.tar.gz"), "cd".repeat(32), "2.0", "x86_64");
+        bundles = BundleSource.of(newer).keepingInstalled();
+        assertThat(plan(facts).steps()).isEmpty();
+
+        tls = _ -> Optional.of(new NodeSpec.TlsMaterial("CA", "CERT", Secret.of("KEY")));
+        assertThat(summaries(plan(facts)))
+                .contains("restart beltd under belt's supervisor")
+                .noneMatch(step -> step.contains("2.0"));
+    }
+
+    @Test
+    void aProfileForALargerClusterStays() {
+        TestFacts facts = new TestFacts().kernel("net.core.somaxconn", "32768");
+        for (Step step :
+                KernelTuning.steps(facts.build(), SysctlProfile.ofCluster(3000), RENDERER)) {
+            if (step instanceof Step.WriteFile(String path, String content, int mode)) {
+                facts.file(path, content, mode);
+            }
+        }
+        var small = SysctlProfile.ofCluster(3);
+        assertThat(KernelTuning.steps(facts.build(), small, RENDERER)).isEmpty();
+        facts.kernel("net.core.somaxconn", "5000");
+        assertThat(KernelTuning.steps(facts.build(), small, RENDERER))
+                .containsExactly(new Step.Sysctl(Map.of("net.core.somaxconn", "32768")));
+    }
+
+    @Test
     void refusesAMachineForWhichThereIsNoBundle() {
         bundles = BundleSource.of(new NodeBundle(Path.of("b"), "ab".repeat(32), "1.0", "aarch64"));
 

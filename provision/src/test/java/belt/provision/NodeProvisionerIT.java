@@ -98,7 +98,7 @@ class NodeProvisionerIT {
                 checkNode(session);
                 servesAPage(session);
                 survivesAKill(session, specs.getFirst().spec());
-                upgrades(session, hosts.machines().getFirst());
+                upgrades(hosts, session, hosts.machines().getFirst());
                 vanishes(session, specs.getFirst().spec());
             }
         }
@@ -226,7 +226,8 @@ class NodeProvisionerIT {
         }
     }
 
-    private void upgrades(SshSession session, Machine machine) throws Exception {
+    private void upgrades(LocalMachines hosts, SshSession session, Machine machine)
+            throws Exception {
         NodeSpec spec = spec(machine, FakeBundle.write(folder, "1.1"), List.of());
         Plan plan = provisioner.plan(provisioner.facts(session, spec), spec, "root");
         provisioner.run(session, plan, _ -> {}, StopRequest.NEVER);
@@ -241,13 +242,15 @@ class NodeProvisionerIT {
 
         String broken = "#!/bin/sh\necho 'beltd.yaml:3: unknown key' >&2\nexit 2\n";
         NodeSpec bad = spec(machine, FakeBundle.write(folder, "1.2", broken), List.of());
-        Plan doomed = provisioner.plan(provisioner.facts(session, bad), bad, "root");
-        assertThatThrownBy(() -> provisioner.run(session, doomed, _ -> {}, StopRequest.NEVER))
-                .hasMessage("p1: /run/belt/docker.sock does not answer: its daemon has ended")
+        var doomed = List.of(new NodeRequest(LocalMachines.target(machine), bad));
+        assertThatThrownBy(() -> provision(hosts, doomed))
+                .hasMessage(
+                        "p1: /run/belt/docker.sock does not answer: its daemon has ended; beltd 1.1 runs again")
                 .satisfies(e ->
                         assertThat(((BeltException) e).detail().orElseThrow())
                                 .contains("beltd.yaml:3: unknown key"))
                 .hasFieldOrPropertyWithValue("code", ProvisionProblem.SERVICE_DID_NOT_START);
+        assertThat(text(session, "tail -n 1 /var/log/belt/beltd.log")).startsWith("stand-in 1.1");
     }
 
     private void vanishes(SshSession session, NodeSpec spec) throws Exception {

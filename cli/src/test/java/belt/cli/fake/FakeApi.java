@@ -207,6 +207,15 @@ public final class FakeApi implements AutoCloseable {
         answers.put("/tasks", "[]");
     }
 
+    /// Binds the service `web` to a node.
+    public void pinWeb(String node) {
+        String pinned =
+                "\"TaskTemplate\":{\"Placement\":{\"Constraints\":[\"node.hostname == "
+                        + node
+                        + "\"]},";
+        answers.put("/services", "[" + WEB.replaceFirst("\"TaskTemplate\":\\{", pinned) + "]");
+    }
+
     private void changeNodes(String text, String by) {
         answers.replaceAll(
                 (path, answer) -> path.startsWith("/nodes") ? answer.replace(text, by) : answer);

@@ -8,6 +8,7 @@ public enum JoinProblem implements ProblemCode {
             "join.not-joined",
             "Read what the machine did: belt ssh NODE -- cat /var/log/belt/join.log"),
     WAITS("join.waits-for-approval", "Let the node in with belt node accept NODE"),
+    PINNED("join.pinned-service", "Change the service's constraint, or scale it to 0"),
     NOT_TOGETHER("join.not-together", "Leave one of the two options out"),
     OTHER_ADDRESS(
             "join.other-address",

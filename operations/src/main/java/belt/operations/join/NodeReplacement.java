@@ -3,11 +3,15 @@ package belt.operations.join;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Outcome;
+import belt.core.ShellWords;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.api.SwarmProblem;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.Nodes;
+import belt.operations.cluster.OperateProblem;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.service.PinnedService;
 import belt.provider.Machine;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -78,6 +82,47 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
                                 "a machine that is in no cluster can take the place of "
                                         + old.hostname())
                         .withRemedy("belt node ls");
+            }
+        }
+    }
+
+    /// @throws BeltException.InvalidInput if the machine was made bare, and no beltd answers on it
+    public static void requireDaemon(ClusterContext clusterContext, Machine next)
+            throws InterruptedException {
+        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
+            if (!Nodes.isNode(clusterContext.cluster(), next)
+                    && apis.answering(List.of(next)).isEmpty()) {
+                throw new BeltException.InvalidInput(
+                                OperateProblem.NOT_READY,
+                                next.name() + " is a bare machine, without beltd")
+                        .withRemedy("belt machine provision " + next.name());
+            }
+        }
+    }
+
+    /// Refuses a replacement that would end a service for good. If the node is down, the service has ended already.
+    ///
+    /// @throws BeltException.Conflict if one is pinned to the node
+    public static void requireMovable(ClusterContext clusterContext, NodeSummary old)
+            throws InterruptedException {
+        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
+            for (PinnedService pinned : PinnedService.on(old, apis.manager().client().services())) {
+                String remedy =
+                        ShellWords.join(
+                                List.of(
+                                        "belt",
+                                        "service",
+                                        "update",
+                                        "--constraint-rm",
+                                        pinned.constraint(),
+                                        pinned.name()));
+                if (old.ready()) {
+                    throw new BeltException.Conflict(
+                                    JoinProblem.PINNED,
+                                    old.hostname() + " stays: " + pinned.describe())
+                            .withRemedy(remedy);
+                }
+                clusterContext.invocation().out().warn(pinned.describe() + ": " + remedy);
             }
         }
     }

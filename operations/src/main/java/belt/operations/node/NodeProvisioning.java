@@ -45,8 +45,10 @@ public final class NodeProvisioning {
 
     private final ClusterContext clusterContext;
     private final Progress progress;
+    private final NodeBundles bundles;
     private boolean freshCertificates;
     private boolean hello;
+    private boolean keepVersions;
     private Optional<SystemRelease> system = Optional.empty();
     private Map<String, SystemRelease> systems = Map.of();
     private StageLog log = StageLog.none();
@@ -54,11 +56,18 @@ public final class NodeProvisioning {
     public NodeProvisioning(ClusterContext clusterContext, Progress progress) {
         this.clusterContext = clusterContext;
         this.progress = progress;
+        this.bundles = NodeBundles.of(clusterContext.invocation().environment());
     }
 
     /// Gives each machine a new server certificate, however young the present one is.
     public NodeProvisioning withFreshCertificates() {
         freshCertificates = true;
+        return keepingVersions(true);
+    }
+
+    /// Leaves each node the version of beltd that it has.
+    public NodeProvisioning keepingVersions(boolean wanted) {
+        keepVersions = wanted;
         return this;
     }
 
@@ -105,7 +114,7 @@ public final class NodeProvisioning {
         return provisioner()
                 .plans(
                         new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
-                                .clientForKnown(machines),
+                                .reader(machines),
                         requests,
                         clusterContext.invocation().limits().parallel());
     }
@@ -244,7 +253,7 @@ public final class NodeProvisioning {
                         engine
                                 ? new NodeSpec.EngineSpec.FromDistribution()
                                 : new NodeSpec.EngineSpec.None(),
-                        NodeBundles.of(clusterContext.invocation().environment()),
+                        keepVersions ? bundles.keepingInstalled() : bundles,
                         NodeSpec.Supervision.AUTO,
                         getsHello(machine) ? images : List.of()),
                 SysctlProfile.ofCluster(nodes),

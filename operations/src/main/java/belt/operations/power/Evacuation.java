@@ -8,6 +8,7 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.service.PinnedService;
 import belt.operations.service.StallDetector;
 import java.time.Duration;
 import java.util.HashMap;
@@ -45,6 +46,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
         Set<String> ids = nodes.stream().map(NodeSummary::id).collect(Collectors.toSet());
         ClusterClient client = apis.manager().client();
         Map<String, Long> before = running(client, ids);
+        requireMovable(client, nodes, before.keySet());
         for (NodeSummary node : nodes) {
             apis.changes(client)
                     .changeNode(
@@ -60,6 +62,25 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
         } catch (BeltException | InterruptedException e) {
             end(nodes);
             throw e;
+        }
+    }
+
+    /// Draining would stop a pinned service, only to find that it starts nowhere else.
+    ///
+    /// @param serviceIds of those with tasks on the nodes
+    private static void requireMovable(
+            ClusterClient client, List<NodeSummary> nodes, Set<String> serviceIds) {
+        List<ServiceSummary> services =
+                client.services().stream().filter(each -> serviceIds.contains(each.id())).toList();
+        for (NodeSummary node : nodes) {
+            List<PinnedService> pinned = PinnedService.on(node, services);
+            if (!pinned.isEmpty()) {
+                throw new BeltException.Refused(
+                                UpgradeProblem.NO_ROOM,
+                                node.hostname() + ": " + pinned.getFirst().describe())
+                        .withDetail("its tasks go on; to stop them until the node is active again:")
+                        .withRemedy("belt node update --availability drain " + node.hostname());
+            }
         }
     }
 

@@ -9,6 +9,16 @@ import java.util.List;
 public final class InterruptedUpgrades {
     private InterruptedUpgrades() {}
 
+    /// For each node that is still drained for an upgrade, a line that says how to go on.
+    public static List<String> drained(List<NodeSummary> nodes) {
+        return nodes.stream()
+                .filter(Evacuation::isMarked)
+                .map(node ->
+                        node.hostname()
+                                + " is drained for an upgrade; if none runs, belt op ls shows how to go on")
+                .toList();
+    }
+
     /// Lets tasks come back to the nodes that are still drained for an upgrade.
     ///
     /// @return what was done, and what somebody has to do
@@ -23,8 +33,8 @@ public final class InterruptedUpgrades {
                 .forEach(node ->
                         lines.add(
                                 node.hostname()
-                                        + " is a worker for now: belt manager upgrade "
-                                        + node.hostname()
+                                        + " is a worker for now: "
+                                        + ManagerUpgradePlan.resumeCommand(List.of(node))
                                         + " makes it a manager again"));
         return lines;
     }

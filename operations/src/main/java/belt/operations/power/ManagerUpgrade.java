@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param clusterContext the cluster
 /// @param progress shows how far each manager is
-public record ManagerUpgrade(ClusterContext clusterContext, Progress progress) {
+/// @param command goes on with the upgrade; the label's value
+public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, String command) {
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
     /// Ends at the first manager that does not come back: the next one might be one too many.
@@ -77,11 +78,7 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress) {
         clusterContext
                 .invocation()
                 .out()
-                .warn(
-                        name
-                                + " is a worker for now: belt manager upgrade "
-                                + name
-                                + " makes it a manager again");
+                .warn(name + " is a worker for now: " + command + " makes it a manager again");
     }
 
     private void requireReady(Step step) throws InterruptedException {
@@ -107,12 +104,19 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress) {
     private void promote(Step step, @Nullable BeltException problem) throws InterruptedException {
         try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
             var nodes = new NodeChanges(clusterContext, apis);
-            if (problem != null && !apis.manager().client().requireNode(step.node().id()).ready()) {
+            if (problem != null && !answers(apis, step)) {
                 throw problem; // a worker for now: running the command again goes on with it
             }
             progress.state(step.machine().name(), "promoting");
             nodes.setRole(step.node().id(), true);
         }
+    }
+
+    /// The leader calls a restarting node ready for two minutes, so its own API is asked too.
+    private boolean answers(Apis apis, Step step) throws InterruptedException {
+        Machine machine = clusterContext.cluster().inventory().latest(step.machine());
+        return apis.manager().client().requireNode(step.node().id()).ready()
+                && !apis.answering(List.of(machine)).isEmpty();
     }
 
     private void settle(Step step) throws InterruptedException {
@@ -134,10 +138,10 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress) {
         }
     }
 
-    private static Map<String, String> marked(Map<String, String> labels, boolean on) {
+    private Map<String, String> marked(Map<String, String> labels, boolean on) {
         var changed = new LinkedHashMap<>(labels);
         if (on) {
-            changed.put(ManagerUpgradePlan.LABEL, "true");
+            changed.put(ManagerUpgradePlan.LABEL, command);
         } else {
             changed.remove(ManagerUpgradePlan.LABEL);
         }

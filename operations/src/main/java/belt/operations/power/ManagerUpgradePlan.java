@@ -38,9 +38,8 @@ public record ManagerUpgradePlan(
     ///
     /// @param node as the cluster knows it when the plan is made
     /// @param change its new size; null if it keeps its size
-    /// @param outdated whether provisioning would change something on it
-    public record Step(
-            Machine machine, NodeSummary node, @Nullable Change change, boolean outdated) {
+    /// @param update what provisioning would change on it; empty if nothing
+    public record Step(Machine machine, NodeSummary node, @Nullable Change change, String update) {
         /// Whether an earlier upgrade did not end.
         boolean interrupted() {
             return isMarked(node);
@@ -48,7 +47,7 @@ public record ManagerUpgradePlan(
 
         /// Whether the machine itself is changed, for which the manager leaves the quorum.
         boolean changesMachine() {
-            return change != null || outdated;
+            return change != null || !update.isEmpty();
         }
 
         String line() {
@@ -59,8 +58,8 @@ public record ManagerUpgradePlan(
             if (change != null) {
                 parts.add(machine.size() + " → " + change.size().text());
             }
-            if (outdated) {
-                parts.add("update beltd and its settings");
+            if (!update.isEmpty()) {
+                parts.add(update);
             }
             return "~ manager " + machine.name() + "  " + String.join(", ", parts);
         }
@@ -93,7 +92,7 @@ public record ManagerUpgradePlan(
         if (resize != null) {
             resize.changes().forEach(change -> changes.put(change.machine().name(), change));
         }
-        Set<String> provisioned = NodeUpgradePlan.provisioned(clusterContext, machines);
+        Map<String, String> updates = PendingUpdates.of(clusterContext, machines);
         var steps = new ArrayList<Step>();
         var current = new ArrayList<String>();
         for (Machine machine : machines) {
@@ -103,7 +102,7 @@ public record ManagerUpgradePlan(
                             machine,
                             node,
                             changes.get(machine.name()),
-                            !provisioned.contains(machine.name()));
+                            updates.getOrDefault(machine.name(), ""));
             if (step.interrupted() || step.changesMachine()) {
                 steps.add(step);
             } else {
@@ -195,6 +194,17 @@ public record ManagerUpgradePlan(
                 .filter(ManagerUpgradePlan::isMarked)
                 .map(NodeSummary::hostname)
                 .toList();
+    }
+
+    /// The command that goes on with an interrupted upgrade: with its size, its version and the other managers. Labels
+    /// of older belts do not have it.
+    public static String resumeCommand(List<NodeSummary> nodes) {
+        String plain = "belt manager upgrade";
+        return nodes.stream()
+                .map(node -> node.spec().textMap("Labels").getOrDefault(LABEL, ""))
+                .filter(command -> command.startsWith(plain))
+                .findFirst()
+                .orElseGet(() -> plain + " " + String.join(" ", interrupted(nodes)));
     }
 
     /// @throws BeltException.Refused if the cluster cannot work without one of them

@@ -73,7 +73,9 @@ public record NodeUpgrade(
                 steps.stream()
                         .map(step -> clusterContext.cluster().inventory().latest(step.machine()))
                         .toList();
-        new RecoveryWaiter(clusterContext, stage).keepingTasks(all).forEach(failed::putIfAbsent);
+        new RecoveryWaiter(clusterContext, stage, true)
+                .keepingTasks(all)
+                .forEach(failed::putIfAbsent);
         restore(moving, failed);
         return outcomes(steps, failed);
     }

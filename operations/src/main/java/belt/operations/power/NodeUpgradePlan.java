@@ -4,18 +4,14 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
-import belt.operations.node.NodeProvisioning;
 import belt.operations.power.PackageUpgrades.Newer;
 import belt.operations.ssh.ClusterSsh;
 import belt.provider.Machine;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
-import belt.provision.step.Plan;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,11 +37,11 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
 
     /// One node.
     ///
-    /// @param outdated whether provisioning would change something on it
+    /// @param update what provisioning would change on it; empty if nothing
     /// @param newer what its package source has newer, of what is to be upgraded
     /// @param reboot whether it reboots in any case
     public record Step(
-            Machine machine, NodeSummary node, boolean outdated, Newer newer, boolean reboot) {
+            Machine machine, NodeSummary node, String update, Newer newer, boolean reboot) {
         /// Whether its containers may end, so that its tasks move before.
         boolean interrupts() {
             return reboot || !newer.equals(Newer.NOTHING) || interrupted();
@@ -56,7 +52,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
         }
 
         private boolean isNeeded() {
-            return outdated || interrupts();
+            return !update.isEmpty() || interrupts();
         }
 
         private String line() {
@@ -64,8 +60,8 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             if (interrupted()) {
                 parts.add("finish an interrupted upgrade");
             }
-            if (outdated) {
-                parts.add("update beltd and its settings");
+            if (!update.isEmpty()) {
+                parts.add(update);
             }
             if (!newer.engine().isEmpty()) {
                 parts.add("engine " + node.engineVersion() + " → " + newer.engine());
@@ -91,7 +87,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             throws InterruptedException {
         var byName = new HashMap<String, NodeSummary>();
         nodes.forEach(each -> byName.merge(each.hostname(), each, (a, b) -> a.ready() ? a : b));
-        Set<String> provisioned = provisioned(clusterContext, machines);
+        Map<String, String> updates = PendingUpdates.of(clusterContext, machines);
         Map<String, Newer> newer =
                 scope.packages() ? newer(clusterContext, machines, scope) : Map.of();
         var steps = new ArrayList<Step>();
@@ -108,7 +104,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
                     new Step(
                             machine,
                             node,
-                            !provisioned.contains(machine.name()),
+                            updates.getOrDefault(machine.name(), ""),
                             newer.getOrDefault(machine.name(), Newer.NOTHING),
                             scope.reboot());
             if (step.isNeeded()) {
@@ -118,19 +114,6 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             }
         }
         return new NodeUpgradePlan(List.copyOf(steps), List.copyOf(current));
-    }
-
-    /// The names of machines on which provisioning would change nothing. One that cannot be asked is not among them.
-    static Set<String> provisioned(ClusterContext clusterContext, List<Machine> machines)
-            throws InterruptedException {
-        var names = new HashSet<String>();
-        for (Outcome<Plan> outcome :
-                new NodeProvisioning(clusterContext, Progress.NONE).pending(machines)) {
-            if (outcome instanceof Outcome.Done<Plan>(var name, var plan) && plan.isEmpty()) {
-                names.add(name);
-            }
-        }
-        return names;
     }
 
     /// @throws BeltException if a machine cannot be asked: it could not be upgraded either

@@ -28,7 +28,7 @@ public record PowerRun(ClusterContext clusterContext, Progress progress) {
             return new RollingBatches(clusterContext, progress)
                     .run(List.of(machines), group -> together(change, group, Set.of()));
         }
-        Set<String> members = new RecoveryWaiter(clusterContext, progress).members();
+        Set<String> members = new RecoveryWaiter(clusterContext, progress, false).members();
         return new RollingBatches(clusterContext, progress)
                 .run(
                         managers.inTurn(machines, Machine::name),
@@ -63,7 +63,7 @@ public record PowerRun(ClusterContext clusterContext, Progress progress) {
 
     private Map<String, BeltException> awaitRecovery(List<Machine> running, Set<String> members)
             throws InterruptedException {
-        var back = new RecoveryWaiter(clusterContext, progress);
+        var back = new RecoveryWaiter(clusterContext, progress, false);
         var asMembers = new ArrayList<Machine>();
         var asNodes = new ArrayList<Machine>();
         for (Machine machine : running) {

@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
 ///
 /// @param clusterContext the cluster
 /// @param progress shows how far each machine is
-record RecoveryWaiter(ClusterContext clusterContext, Progress progress) {
+/// @param upgrades whether nodes get this belt's beltd; otherwise they keep theirs
+record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean upgrades) {
     private static final Duration LOOK = Duration.ofSeconds(1);
 
     /// The node label that makes the leader wait longer for heartbeats.
@@ -41,7 +42,10 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress) {
         if (machines.isEmpty()) {
             return failed;
         }
-        for (var outcome : new NodeProvisioning(clusterContext, progress).provision(machines)) {
+        for (var outcome :
+                new NodeProvisioning(clusterContext, progress)
+                        .keepingVersions(!upgrades)
+                        .provision(machines)) {
             if (outcome instanceof Outcome.Failed<?>(var name, var problem)) {
                 failed.put(name, problem);
             }

@@ -30,7 +30,7 @@ public record ResizeRun(ClusterContext clusterContext, Progress progress) {
 
     private List<Outcome<Machine>> group(List<Change> group) throws InterruptedException {
         var work = new MachineOperations(clusterContext, progress);
-        var back = new RecoveryWaiter(clusterContext, progress);
+        var back = new RecoveryWaiter(clusterContext, progress, false);
         var failed = new LinkedHashMap<String, BeltException>();
         List<Machine> down = group.stream().filter(Change::down).map(Change::machine).toList();
         Set<String> members = down.isEmpty() ? Set.of() : back.members();

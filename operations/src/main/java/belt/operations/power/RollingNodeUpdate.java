@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record RollingNodeUpdate(ClusterContext clusterContext, Progress progress) {
     /// @return one outcome a machine, except for those not tried because the previous one did not come back
     public List<Outcome<Machine>> run(List<Machine> machines) throws InterruptedException {
-        var back = new RecoveryWaiter(clusterContext, progress);
+        var back = new RecoveryWaiter(clusterContext, progress, true);
         Set<String> members = back.members();
         List<List<Machine>> groups =
                 Managers.of(clusterContext.invocation(), clusterContext.cluster())

@@ -58,7 +58,11 @@ public final class ClusterSsh {
 
     /// As {@link #reader}, but never asks the operator: machines without a pinned host key are not contacted.
     public SshClient clientForKnown(Collection<Machine> machines) {
-        return client(machines, FirstContact.never(), KeyPassphrases.none(), SudoPasswords.none());
+        return client(
+                machines,
+                FirstContact.never(),
+                KeyPassphrases.none(),
+                new OperatorSudoPasswords(invocation).withoutAsking());
     }
 
     private SshClient client(

@@ -55,6 +55,13 @@ final class OperatorSudoPasswords implements SudoPasswords {
         }
     }
 
+    /// Has a password only where the variable names its place.
+    SudoPasswords withoutAsking() {
+        return invocation.environment().variable(VARIABLE).isPresent()
+                ? this
+                : SudoPasswords.none();
+    }
+
     private Secret fetch(String source) throws InterruptedException {
         fetching.lockInterruptibly();
         try {

@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
@@ -13,6 +14,7 @@ import belt.operations.machine.OutcomeSummary;
 import belt.operations.node.EngineMove;
 import belt.operations.node.NodeProvisioning;
 import belt.provider.Machine;
+import belt.provision.step.Plan;
 import belt.provision.system.SystemRelease;
 import java.util.List;
 
@@ -65,6 +67,9 @@ final class Provision implements Command {
             String what = certificates ? "new TLS certificates" : "provision";
             machines.forEach(
                     machine -> call.out().plan("~ machine " + machine.name() + "  " + what));
+            if (!certificates) {
+                planSteps(call, clusterContext, machines);
+            }
             if (certificates && call.has(client)) {
                 call.out().plan("~ the operator's certificate  a new one");
             }
@@ -100,5 +105,19 @@ final class Provision implements Command {
         }
         call.out().line("Docker is up and running!");
         return Exit.DONE;
+    }
+
+    /// The steps on the machines that can be asked, and why others would fail.
+    private void planSteps(Call call, ClusterContext clusterContext, List<Machine> machines)
+            throws InterruptedException {
+        var work = new NodeProvisioning(clusterContext, Progress.NONE);
+        call.find(os).ifPresent(work::withSystem);
+        for (Outcome<Plan> outcome : work.pending(machines)) {
+            switch (outcome) {
+                case Outcome.Done<Plan>(_, var plan) -> plan.lines().forEach(call.out()::say);
+                case Outcome.Failed<Plan>(_, var problem) ->
+                        call.out().warn("this would fail: " + problem.getMessage());
+            }
+        }
     }
 }

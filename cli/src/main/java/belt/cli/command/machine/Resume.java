@@ -7,6 +7,7 @@ import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
+import belt.client.NodeSummary;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.creation.Creation;
@@ -18,6 +19,7 @@ import belt.operations.machine.AfterCreation;
 import belt.operations.machine.CreationOperations;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.power.InterruptedUpgrades;
 import belt.operations.power.ManagerUpgradePlan;
 import belt.operations.power.Managers;
 import belt.provider.Machine;
@@ -78,7 +80,9 @@ final class Resume implements Command {
             open.warn(call);
             List<Creation> chosen = open.choose(call.arguments());
             if (chosen.isEmpty()) {
-                List<String> halfway = undo ? List.of() : halfUpgraded(call);
+                List<NodeSummary> nodes = undo ? List.of() : nodes(call);
+                InterruptedUpgrades.drained(nodes).forEach(call.out()::warn);
+                List<String> halfway = ManagerUpgradePlan.interrupted(nodes);
                 if (halfway.isEmpty()) {
                     call.out().nothingToDo();
                 } else {
@@ -89,7 +93,7 @@ final class Resume implements Command {
                                     "no create was cut short, but the upgrade of "
                                             + names
                                             + " was");
-                    call.out().next("belt manager upgrade " + names);
+                    call.out().next(ManagerUpgradePlan.resumeCommand(nodes));
                 }
                 return Exit.DONE;
             }
@@ -105,12 +109,9 @@ final class Resume implements Command {
         return Exit.DONE;
     }
 
-    /// Managers that are workers since an upgrade was cut short. The nodes know, on whatever host it ran.
-    private static List<String> halfUpgraded(Call call) throws InterruptedException {
-        return Managers.ofSome(call.invocation(), call.cluster())
-                .nodes()
-                .map(ManagerUpgradePlan::interrupted)
-                .orElse(List.of());
+    /// They know of an upgrade that was cut short, on whatever host it ran.
+    private static List<NodeSummary> nodes(Call call) throws InterruptedException {
+        return Managers.ofSome(call.invocation(), call.cluster()).nodes().orElse(List.of());
     }
 
     private void resume(Call call, ClusterContext clusterContext, Creation creation)

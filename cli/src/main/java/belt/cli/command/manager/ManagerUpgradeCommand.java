@@ -36,7 +36,7 @@ final class ManagerUpgradeCommand implements Command {
                         Spec.Group.NODES,
                         "manager upgrade",
                         "Upgrade managers while the cluster works")
-                .arguments("[MANAGER…]")
+                .nodeArguments("[MANAGER…]")
                 .options(size, version)
                 .example("belt manager upgrade", "all managers get this belt's beltd")
                 .example("belt manager upgrade 'mg[0:2]' --size 16gb", "and more memory")
@@ -76,12 +76,13 @@ final class ManagerUpgradeCommand implements Command {
         HostRequirements.of(clusterContext.provider())
                 .requireNoBlocker(call.invocation(), clusterContext.provider());
         confirm(call, clusterContext, plan);
+        String again = call.again(options(call));
         LongChange.run(
                 call,
                 clusterContext,
-                call.again(options(call)),
+                again,
                 "manager upgrade",
-                progress -> new ManagerUpgrade(clusterContext, progress).run(plan));
+                progress -> new ManagerUpgrade(clusterContext, progress, again).run(plan));
         call.out().next("belt node ls");
         return Exit.DONE;
     }

@@ -8,6 +8,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.client.NodeSummary;
 import belt.operations.api.Apis;
+import belt.operations.power.InterruptedUpgrades;
 import belt.operations.power.ManagerUpgradePlan;
 import java.util.List;
 
@@ -50,9 +51,10 @@ final class NodeLs implements Command {
                                                     + node.state()
                                                     + ": "
                                                     + node.message()));
+            InterruptedUpgrades.drained(nodes).forEach(call.out()::say);
             List<String> halfway = ManagerUpgradePlan.interrupted(nodes);
             if (!halfway.isEmpty()) {
-                call.out().say(halfUpgraded(halfway));
+                call.out().say(halfUpgraded(halfway, ManagerUpgradePlan.resumeCommand(nodes)));
             }
             List<String> waiting =
                     nodes.stream().filter(NodeSummary::waits).map(NodeSummary::hostname).toList();
@@ -67,11 +69,10 @@ final class NodeLs implements Command {
         }
     }
 
-    private static String halfUpgraded(List<String> managers) {
-        String names = String.join(" ", managers);
+    private static String halfUpgraded(List<String> managers, String command) {
         return "the upgrade of "
-                + names
-                + " has not ended; if none runs: belt manager upgrade "
-                + names;
+                + String.join(" ", managers)
+                + " has not ended; if none runs: "
+                + command;
     }
 }

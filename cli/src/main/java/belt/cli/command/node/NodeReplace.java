@@ -52,6 +52,8 @@ final class NodeReplace implements Command {
                     RequestProblem.BAD_VALUE, next.name() + " cannot replace itself");
         }
         NodeReplacement.requireFree(clusterContext, old, next);
+        NodeReplacement.requireDaemon(clusterContext, next);
+        NodeReplacement.requireMovable(clusterContext, old);
         if (call.planning()) {
             call.out().plan("+ node " + next.name() + "  joins as a " + old.role());
             call.out().plan("- node " + old.hostname() + "  its tasks move, and it leaves");
