@@ -50,7 +50,7 @@ public final class ManagerApi {
 
     /// Reads the list of nodes, as `docker node ls` does.
     void nodes() throws IOException, SimulationFailed {
-        http.exchange("GET", "/v1.45/nodes", "");
+        http.discard("/v1.45/nodes");
     }
 
     /// @param role `Worker` or `Manager`

@@ -37,8 +37,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Nodes in this process, each with its own key, certificate from joining, and stream. The agents are real; only the
 /// executor is not.
 final class SimulatedNodes implements AutoCloseable {
-    /// The number of handshakes that a manager accepts concurrently.
-    private static final int MAX_PARALLEL_JOINS = 32;
+    /// Joins wait up to 50 ms for their log entry: with fewer at a time, that wait would be the limit.
+    private static final int MAX_PARALLEL_JOINS = 128;
 
     private static final Duration SESSION = Duration.ofSeconds(60);
     private static final String ADDRESS = "127.0.0.1";

@@ -12,18 +12,32 @@ import java.util.Arrays;
 
 /// Requests to a manager over its Unix socket: one connection per request, which is sufficient for a benchmark.
 public record UnixHttp(Path socket) {
+    private static final int STATUS_LINE = 64;
+
     /// @param body a JSON document, or empty
     /// @return the response's document; null if there is none
     /// @throws SimulationFailed if the response is not 2xx
     public Json send(String method, String target, String body)
             throws IOException, SimulationFailed {
-        byte[] answer = exchange(method, target, body);
+        byte[] answer =
+                answer(method + " " + target, exchange(method, target, body, Integer.MAX_VALUE));
         return answer.length == 0 ? new Json.Null() : Json.parse(answer);
     }
 
-    /// As {@link #send}, but returns the response's body as it is.
-    byte[] exchange(String method, String target, String body)
-            throws IOException, SimulationFailed {
+    /// Reads the response to a GET to its end and keeps only its beginning: copying megabytes would take the processor
+    /// from what is being measured.
+    void discard(String target) throws IOException, SimulationFailed {
+        String head =
+                new String(exchange("GET", target, "", STATUS_LINE), StandardCharsets.US_ASCII);
+        if (!head.startsWith("HTTP/1.1 200")) {
+            throw new SimulationFailed(
+                    "GET " + target + ": " + head.lines().findFirst().orElse(""));
+        }
+    }
+
+    /// @param kept how many bytes of the response are returned
+    private byte[] exchange(String method, String target, String body, int kept)
+            throws IOException {
         byte[] sent = body.getBytes(StandardCharsets.UTF_8);
         String head =
                 method
@@ -41,11 +55,11 @@ public record UnixHttp(Path socket) {
             write(channel, sent);
             ByteBuffer part = ByteBuffer.allocate(65_536);
             while (channel.read(part) >= 0) {
-                all.write(part.array(), 0, part.position());
+                all.write(part.array(), 0, Math.min(part.position(), kept - all.size()));
                 part.clear();
             }
         }
-        return answer(method + " " + target, all.toByteArray());
+        return all.toByteArray();
     }
 
     private static void write(SocketChannel channel, byte[] bytes) throws IOException {
