@@ -7,11 +7,15 @@ import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.Nodes;
 import belt.operations.cluster.OperateProblem;
 import belt.operations.join.NodeChanges;
+import belt.operations.machine.MachineOperations;
+import belt.operations.machine.OutcomeSummary;
 import belt.operations.node.NodeProvisioning;
 import belt.operations.power.ManagerUpgradePlan.Step;
 import belt.provider.Machine;
+import belt.provider.MachineState;
 import belt.provision.step.Plan;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -167,6 +171,12 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
             if (step.change() != null) {
                 new ResizeRun(clusterContext, stage)
                         .run(ResizeOrder.of(List.of(step.change()), Managers.NONE));
+            }
+            Machine machine = clusterContext.cluster().inventory().latest(step.machine());
+            if (machine.state() == MachineState.STOPPED && !Nodes.isExternal(machine)) {
+                progress.state(machine.name(), "starting");
+                var work = new MachineOperations(clusterContext, stage);
+                OutcomeSummary.require(work.start(List.of(machine)), "did not start");
             }
             List<Outcome<Machine>> outcomes =
                     new RollingNodeUpdate(clusterContext, stage)

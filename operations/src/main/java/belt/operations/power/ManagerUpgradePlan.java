@@ -61,6 +61,9 @@ public record ManagerUpgradePlan(
             if (!update.isEmpty()) {
                 parts.add(update);
             }
+            if (machine.state() == MachineState.STOPPED) {
+                parts.add("is stopped now");
+            }
             return "~ manager " + machine.name() + "  " + String.join(", ", parts);
         }
     }

@@ -77,6 +77,7 @@ final class CertRenew implements Command {
         }
         if (client) {
             call.out().result(Result.of("certificate", "operator", "renewed"));
+            call.out().say("your own certificate is new");
         }
         due.forEach(node -> call.out().result(Result.of("certificate", node.name(), "renewed")));
         call.out().next("belt cert verify");

@@ -88,6 +88,7 @@ final class NodeUpgradeCommand implements Command {
                         clusterContext, machines(call, clusterContext, nodes), nodes, scope);
         if (call.planning()) {
             plan.lines().forEach(call.out()::plan);
+            confirmQuorum(call, plan, nodes);
             return Exit.DONE;
         }
         plan.lines().forEach(call.out()::applied);
@@ -133,11 +134,7 @@ final class NodeUpgradeCommand implements Command {
             ClusterContext clusterContext,
             NodeUpgradePlan plan,
             List<NodeSummary> nodes) {
-        var managers = new Managers(Optional.of(nodes));
-        List<String> vital = managers.vital(plan.interrupted());
-        if (!vital.isEmpty() && managers.count() > 1) {
-            Risks.confirm(call.invocation(), Managers.whileDown(vital), Risk.LOSE_QUORUM);
-        }
+        confirmQuorum(call, plan, nodes);
         call.prompt()
                 .confirm(
                         "Upgrade "
@@ -145,6 +142,14 @@ final class NodeUpgradeCommand implements Command {
                                 + " of "
                                 + clusterContext.cluster().name()
                                 + "?");
+    }
+
+    private static void confirmQuorum(Call call, NodeUpgradePlan plan, List<NodeSummary> nodes) {
+        var managers = new Managers(Optional.of(nodes));
+        List<String> vital = managers.vital(plan.interrupted());
+        if (!vital.isEmpty() && managers.count() > 1) {
+            Risks.confirm(call.invocation(), Managers.whileDown(vital), Risk.LOSE_QUORUM);
+        }
     }
 
     private String again(Call call) {
