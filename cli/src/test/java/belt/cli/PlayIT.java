@@ -93,4 +93,21 @@ class PlayIT {
         run.belt(0, "play", "site.yaml", "@last-failed", "-e", "good=web2");
         assertThat(run.out).contains("web2\t2\t1\t0\t0\n").doesNotContain("web1");
     }
+
+    @Test
+    void quotesAroundAValueAreNotPartOfIt() throws IOException {
+        book("- debug: {msg: '<{{ a }}> <{{ b }}> <{{ c }}> <{{ d }}>'}");
+        run.belt(
+                0,
+                "play",
+                "site.yaml",
+                "web1",
+                "-e",
+                "a='x y'",
+                "-e",
+                "b=\"it's\" c=f(\"1\")",
+                "-e",
+                "d=two words");
+        assertThat(run.err).contains("<x y> <it's> <f(\"1\")> <two words>");
+    }
 }

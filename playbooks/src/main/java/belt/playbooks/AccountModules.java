@@ -131,6 +131,7 @@ final class AccountModules {
                             "remove the account " + name,
                             "userdel "
                                     + (args.flag("remove").orElse(false) ? "--remove " : "")
+                                    + (args.flag("force").orElse(false) ? "--force " : "")
                                     + name)
                     : new ModulePlan.Steps(List.of());
         }

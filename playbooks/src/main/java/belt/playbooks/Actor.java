@@ -49,4 +49,9 @@ record Actor(boolean root, Optional<String> user, Map<String, String> environmen
     RemoteCommand look(String script) {
         return root ? RemoteCommand.of(script).root() : RemoteCommand.of(script);
     }
+
+    /// Whether its commands run as root.
+    boolean isRoot() {
+        return root && user.isEmpty();
+    }
 }

@@ -158,4 +158,16 @@ final class AnsibleYaml {
         }
         return text;
     }
+
+    /// @throws BeltException.InvalidInput if a value in it is encrypted
+    static YamlNode withoutSecrets(YamlNode node) {
+        switch (node) {
+            case Scalar scalar when scalar.tag().equals(ENCRYPTED) ->
+                    throw scalar.bad(PlaybookProblem.YAML, "data has no tag " + ENCRYPTED);
+            case Scalar _ -> {}
+            case Sequence list -> list.items().forEach(AnsibleYaml::withoutSecrets);
+            case Mapping mapping -> mapping.pairs().forEach(pair -> withoutSecrets(pair.value()));
+        }
+        return node;
+    }
 }

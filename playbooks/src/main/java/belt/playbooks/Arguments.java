@@ -2,6 +2,7 @@ package belt.playbooks;
 
 import belt.core.BeltException;
 import belt.playbooks.jinja.JinjaTemplate;
+import belt.playbooks.jinja.PythonLiteral;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A module's arguments for one node and one loop item, with templates rendered.
@@ -17,16 +19,33 @@ import org.jspecify.annotations.Nullable;
 /// @param values by name; a null value counts as not given, as in Ansible
 /// @param diff whether the operator wants to see how files change
 /// @param folder where relative paths begin, on the operator's machine; empty on a node, where they are refused
+/// @param creator account and group that own a file which the task makes
 record Arguments(
-        Task task, Map<String, @Nullable Object> values, boolean diff, Optional<Path> folder) {
+        Task task,
+        Map<String, @Nullable Object> values,
+        boolean diff,
+        Optional<Path> folder,
+        String creator) {
+    static final String ROOT = "root:root";
+
+    /// Arguments that take any value as what it prints: a variable with the text `[1]` is a list.
+    private static final Set<String> WRITTEN =
+            Set.of("line", "block", "replace", "value", "stdin", "msg", "body");
+
     Arguments(Task task, Map<String, @Nullable Object> values, boolean diff) {
-        this(task, values, diff, Optional.empty());
+        this(task, values, diff, Optional.empty(), ROOT);
+    }
+
+    /// The same with other values, for files of this account and group.
+    Arguments with(Map<String, @Nullable Object> others, String owner) {
+        return new Arguments(task, others, diff, folder, owner);
     }
 
     Optional<String> find(String key) {
         Object value = values.get(key);
         return switch (value) {
             case null -> Optional.empty();
+            case Object data when WRITTEN.contains(key) -> Optional.of(JinjaTemplate.text(data));
             case List<?> _ -> throw wrong(key, "is a list, a text is needed");
             case Map<?, ?> _ -> throw wrong(key, "is a mapping, a text is needed");
             default -> Optional.of(JinjaTemplate.text(value));
@@ -48,13 +67,15 @@ record Arguments(
     }
 
     private static String absolute(Path base, String path) {
-        String plain = path.replaceFirst("^~(?=/|$)", System.getProperty("user.home"));
-        boolean inside = plain.endsWith("/"); // means a file of the source's name in that folder
-        return base.resolve(plain).normalize() + (inside ? "/" : "");
+        boolean inside = path.endsWith("/"); // means a file of the source's name in that folder
+        return base.resolve(path).normalize() + (inside ? "/" : "");
     }
 
     List<String> list(String key) {
-        Object value = values.get(key);
+        Object value =
+                values.get(key) instanceof String text && text.startsWith("[")
+                        ? PythonLiteral.of(text)
+                        : values.get(key);
         return switch (value) {
             case null -> List.of();
             case List<?> list -> {
@@ -164,5 +185,12 @@ record Arguments(
     BeltException wrong(String key, String what) {
         return task.place()
                 .wrong(PlaybookProblem.FORM, task.module().word() + ": " + key + " " + what);
+    }
+
+    /// The permissions of the folders that a copy makes.
+    int folderMode() {
+        return mode("directory_mode")
+                .map(wanted -> wanted.after(FileMode.NEW_FOLDER, true))
+                .orElse(FileMode.NEW_FOLDER);
     }
 }

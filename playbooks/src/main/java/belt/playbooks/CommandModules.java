@@ -5,11 +5,19 @@ import static belt.core.ShellWords.quote;
 import belt.core.ShellWords;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Modules that run what the playbook's author wrote.
 final class CommandModules {
+    private static final Pattern EXPANDED =
+            Pattern.compile("^~[\\w.-]*(?:/|$)|\\$([A-Za-z_]\\w*)|\\$\\{([A-Za-z_]\\w*)}");
+    private static final Pattern WILDCARD = Pattern.compile("[*?]|\\[!?[\\w.-]+]");
+
     private CommandModules() {}
 
     static ModulePlan command(Arguments args, NodeProbe probe) throws InterruptedException {
@@ -65,24 +73,14 @@ final class CommandModules {
     private static boolean isDone(Arguments args, NodeProbe probe) throws InterruptedException {
         Optional<String> creates = args.find("creates");
         Optional<String> removes = args.find("removes");
-        for (String path : List.of(creates.orElse(""), removes.orElse(""))) {
-            if (path.matches(".*[*?\\[].*")) {
-                throw args.task()
-                        .place()
-                        .wrong(
-                                PlaybookProblem.NOT_SUPPORTED,
-                                "a pattern in creates or removes is not supported by belt");
-            }
-        }
-        return creates.isPresent() && exists(probe, creates.get())
-                || removes.isPresent() && !exists(probe, removes.get());
+        return creates.isPresent() && exists(args, probe, creates.get())
+                || removes.isPresent() && !exists(args, probe, removes.get());
     }
 
-    /// `command` starts a program without a shell: variables, pipes and wildcards have no meaning.
+    /// `command` starts a program without a shell: pipes and wildcards have no meaning.
     private static String line(Arguments args) {
-        List<String> argv = args.list("argv");
         Optional<String> text = args.find("cmd");
-        if (text.isPresent() == !argv.isEmpty()) {
+        if (text.isPresent() == !args.list("argv").isEmpty()) {
             throw args.wrong("cmd", "and argv: exactly one of them is needed");
         }
         if (args.task().module() != ModuleKind.COMMAND) {
@@ -90,19 +88,61 @@ final class CommandModules {
                     .map(shell -> "exec " + quote(shell) + " -c " + quote(text.orElseThrow()))
                     .orElse(text.orElseThrow());
         }
+        return words(args).stream().map(CommandModules::expanding).collect(Collectors.joining(" "));
+    }
+
+    /// The program and its arguments.
+    static List<String> words(Arguments args) {
         List<String> words =
-                text.isPresent()
-                        ? ShellWords.splitAsPython(
-                                text.get(),
-                                () -> args.wrong("cmd", "has a quote that is not closed"))
-                        : argv;
+                args.find("cmd")
+                        .map(text ->
+                                ShellWords.splitAsPython(
+                                        text,
+                                        () -> args.wrong("cmd", "has a quote that is not closed")))
+                        .orElseGet(() -> args.list("argv"));
         if (words.isEmpty()) {
             throw args.wrong("cmd", "is empty");
         }
-        return words.stream().map(w -> quote(w)).collect(Collectors.joining(" "));
+        return words;
     }
 
-    private static boolean exists(NodeProbe probe, String path) throws InterruptedException {
-        return probe.look("[ -e " + quote(path) + " ] && echo y").equals("y");
+    /// One word for the shell. As in Ansible, `~` at its start and the variables that are set are replaced, whatever
+    /// quotes it had.
+    private static String expanding(String word) {
+        return unquoting(
+                word,
+                EXPANDED,
+                found ->
+                        found.group(1) == null && found.group(2) == null
+                                ? found.group()
+                                : "\"${"
+                                        + Objects.requireNonNullElse(found.group(1), found.group(2))
+                                        + "-\"\\"
+                                        + found.group()
+                                        + "\"}\"");
+    }
+
+    /// Quotes a text for the shell, but for the parts that match: they are written as the function says.
+    private static String unquoting(String text, Pattern parts, Function<Matcher, String> written) {
+        var word = new StringBuilder();
+        Matcher found = parts.matcher(text);
+        int from = 0;
+        while (found.find()) {
+            word.append(found.start() > from ? quote(text.substring(from, found.start())) : "")
+                    .append(written.apply(found));
+            from = found.end();
+        }
+        return word + (from < text.length() || text.isEmpty() ? quote(text.substring(from)) : "");
+    }
+
+    /// @param path may have wildcards; a relative one begins at `chdir`
+    private static boolean exists(Arguments args, NodeProbe probe, String path)
+            throws InterruptedException {
+        String test =
+                WILDCARD.matcher(path).find()
+                        ? "set -- " + unquoting(path, WILDCARD, Matcher::group) + "\n[ -e \"$1\" ]"
+                        : "[ -e " + quote(path) + " ]";
+        return probe.look((path.startsWith("/") ? "" : folder(args)) + test + " && echo y")
+                .equals("y");
     }
 }

@@ -15,6 +15,9 @@ final class ControlModules {
     private ControlModules() {}
 
     static ModulePlan debug(Arguments args, Scope scope) {
+        if (args.number("verbosity", 0) > 0) {
+            return new ModulePlan.Skip("verbosity is above 0");
+        }
         Optional<String> name = args.find("var");
         Object shown =
                 name.isPresent()
@@ -82,6 +85,11 @@ final class ControlModules {
                 throw args.wrong(name, "is no variable's name");
             }
         }
+        // Ansible reads these four words as truth values here, but not `on` or `1`
+        facts.replaceAll((_, value) ->
+                value instanceof String word && word.matches("(?i)yes|no|true|false")
+                        ? (Object) word.matches("(?i)yes|true")
+                        : value);
         return new ModulePlan.Facts(facts);
     }
 

@@ -42,10 +42,7 @@ final class CronModule {
             Map<String, @Nullable Object> rights = new LinkedHashMap<>();
             return after.equals(before)
                     ? ModulePlan.NOTHING
-                    : there.write(
-                            new Arguments(args.task(), rights, args.diff(), args.folder()),
-                            probe,
-                            after);
+                    : there.write(args.with(rights, args.creator()), probe, after);
         }
         // between markers: the output is stripped, and a job may end in a blank
         String printed =

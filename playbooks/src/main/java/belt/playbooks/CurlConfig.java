@@ -10,12 +10,19 @@ import java.util.Map;
 final class CurlConfig {
     private final List<String> lines = new ArrayList<>();
 
-    /// With the headers that a task names.
+    /// With the headers and the login that a task names.
     static CurlConfig of(Arguments args) {
         var config = new CurlConfig();
         if (args.values().get("headers") instanceof Map<?, ?> headers) {
             headers.forEach((name, value) -> config.add("header", name + ": " + value));
         }
+        args.find("user")
+                .or(() -> args.find("url_username"))
+                .ifPresent(user -> {
+                    String password =
+                            args.find("password").or(() -> args.find("url_password")).orElse("");
+                    config.add("user", user + ":" + password);
+                });
         return config;
     }
 

@@ -29,7 +29,14 @@ final class EditModules {
             return ModulePlan.NOTHING;
         }
         Optional<String> line = args.find("line");
-        Optional<String> regexp = args.find("regexp");
+        if (args.find("regexp").isPresent() && args.find("search_string").isPresent()) {
+            throw args.wrong("regexp", "and search_string exclude each other");
+        }
+        Optional<String> regexp =
+                args.find("regexp")
+                        .or(() ->
+                                args.find("search_string")
+                                        .map(text -> text.replaceAll("\\p{Punct}", "\\\\$0")));
         if (present ? line.isEmpty() : line.isEmpty() && regexp.isEmpty()) {
             throw args.wrong("line", "is needed");
         }

@@ -20,6 +20,10 @@ final class FetchModules {
             [ "$was" = "$(stat -c '%a %U:%G' "$d")" ] || changed=yes
             """;
 
+    /// Makes the names that tar lists those below `dest`. It lists absolute ones as they are, a stripped folder as `/`,
+    /// and also those with `..`, which it does not unpack.
+    private static final String INSIDE = "sed 's|^/*||' | grep -Ev '^$|(^|/)[.][.](/|$)'";
+
     private FetchModules() {}
 
     static ModulePlan getUrl(Arguments args) {
@@ -68,7 +72,10 @@ final class FetchModules {
                         """
                                 .formatted(
                                         args.flag("force").orElse(false) ? "yes" : "no",
-                                        CurlConfig.of(args).command(),
+                                        CurlConfig.of(args).command()
+                                                + (args.flag("validate_certs").orElse(true)
+                                                        ? ""
+                                                        : " -k"),
                                         args.number("timeout", 600))
                         + RIGHTS
                         + "echo \"dest=$d\"; echo \"changed=$changed\"\n";
@@ -111,7 +118,8 @@ final class FetchModules {
                 there || address
                         ? Optional.empty()
                         : Optional.of(searched.require(args, "files", src));
-        var ignored = new ArrayList<String>(List.of("^$"));
+        var ignored =
+                new ArrayList<String>(List.of("^$", "^tar: : Warning")); // of a stripped folder
         args.find("owner").ifPresent(_ -> ignored.add("Uid differs"));
         args.find("group").ifPresent(_ -> ignored.add("Gid differs"));
         args.mode().ifPresent(_ -> ignored.add("Mode differs"));
@@ -130,7 +138,7 @@ final class FetchModules {
                                 : "t=$(mktemp)\ntrap 'rm -f \"$t\"' EXIT\n"
                                         + (address ? download(src) : "cat >\"$t\"\n"))
                         + """
-                        names=$(tar -tf "$t"%1$s%2$s)
+                        names=$(tar -tf "$t"%1$s%2$s%5$s)
                         if ! seen=$(LC_ALL=C tar -df "$t" -C "$d"%1$s%2$s 2>&1) &&
                             { [ -z "$seen" ] || echo "$seen" | grep -Evq %3$s; }
                         then
@@ -139,7 +147,9 @@ final class FetchModules {
                         fi
                         cd "$d"
                         if [ -n "$mode$owner" ]; then
-                            touched=$(echo "$names" | while read -r d; do
+                            touched=$(echo "$names" | %6$s | while read -r d; do
+                                # a link may lead out of dest
+                                if [ -L "$d" ]; then [ -z "$owner" ] || chown -h "$owner" "$d"; continue; fi
                                 changed=no
                                 %4$s
                                 [ "$changed" = no ] || echo "$d"
@@ -152,7 +162,9 @@ final class FetchModules {
                                         options,
                                         extra,
                                         quote(String.join("|", ignored)),
-                                        RIGHTS.strip().replace("\n", "\n    "));
+                                        RIGHTS.strip().replace("\n", "\n    "),
+                                        extra.isEmpty() ? "" : " --show-transformed-names",
+                                        INSIDE);
         return new ModulePlan.Work("unpack " + src + " to " + dest, script, file);
     }
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Modules that make files, and that look at them.
 ///
@@ -35,7 +36,8 @@ record FileModules(SearchPath searched) {
             throw args.wrong("src", "and content: exactly one of them is needed");
         }
         if (content.isPresent()) {
-            return NodePath.look(args.path("dest"), probe).write(args, probe, content.get());
+            return followed(args, NodePath.look(args.path("dest"), probe), probe)
+                    .write(args, probe, content.get());
         }
         if (args.flag("remote_src").orElse(false)) {
             return remoteCopy(args, probe, args.path("src"));
@@ -121,7 +123,7 @@ record FileModules(SearchPath searched) {
         return switch (state) {
             case "absent" ->
                     NodePath.look(path, probe).is("none") ? ModulePlan.NOTHING : remove(args, path);
-            case "link" -> link(args, NodePath.look(path, probe));
+            case "link" -> link(args, NodePath.look(path, probe), probe);
             case "directory" -> folder(args, NodePath.follow(path, probe), recurse);
             case "touch" -> touch(args, NodePath.follow(path, probe));
             default -> {
@@ -129,15 +131,27 @@ record FileModules(SearchPath searched) {
                 if (there.is("none")) {
                     throw args.wrong("path", "does not exist: " + path);
                 }
+                if (there.is("folder") && args.find("state").isPresent()) {
+                    throw args.wrong("path", "is a folder: " + path);
+                }
                 yield there.rights(args, there.wantedMode(args, 0));
             }
         };
     }
 
-    private static ModulePlan link(Arguments args, NodePath there) {
+    /// Mode and owner are those of what the link leads to, as in Ansible.
+    private static ModulePlan link(Arguments args, NodePath there, NodeProbe probe)
+            throws InterruptedException {
         String target = args.require("src");
+        String whole =
+                target.startsWith("/") ? target : there.path().replaceFirst("[^/]*$", "") + target;
+        List<Step> rights = List.of();
+        if (Stream.of("mode", "owner", "group").anyMatch(key -> args.find(key).isPresent())) {
+            NodePath end = NodePath.follow(whole, probe);
+            rights = end.is("none") ? rights : end.rights(args, end.wantedMode(args, 0)).steps();
+        }
         if (there.is("link") && there.detail().equals(target)) {
-            return ModulePlan.NOTHING;
+            return new ModulePlan.Steps(rights);
         }
         boolean replaced = there.is("file") && args.flag("force").orElse(false);
         if (!there.is("none") && !there.is("link") && !replaced) {
@@ -148,7 +162,17 @@ record FileModules(SearchPath searched) {
                             + (there.is("file") ? "; force: yes replaces it: " : ": ")
                             + there.path());
         }
-        return steps(new Step.Link(there.path(), target));
+        // a step, not a look: with --check an earlier task has not made it yet
+        Step exists =
+                new Step.Exec(
+                        "link to " + target,
+                        "[ -e "
+                                + quote(whole)
+                                + " ] || { echo 'src does not exist; force: yes links to it all the same' >&2; exit 1; }",
+                        SHORT);
+        return new ModulePlan.Prepared(
+                args.flag("force").orElse(false) ? List.of() : List.of(exists),
+                new ModulePlan.Steps(rights).after(List.of(new Step.Link(there.path(), target))));
     }
 
     private static ModulePlan folder(Arguments args, NodePath there, boolean recurse) {
@@ -263,11 +287,19 @@ record FileModules(SearchPath searched) {
         String base = dest.endsWith("/") ? dest.substring(0, dest.length() - 1) : dest;
         String inside = base + "/" + source.getFileName();
         if (dest.endsWith("/")) {
-            return NodePath.look(inside, probe);
+            return followed(args, NodePath.look(inside, probe), probe);
         }
         // a link to a folder counts as the folder
         List<NodePath> found = NodePath.look(List.of(dest, inside, dest + "/."), probe);
-        return found.getLast().is("folder") ? found.get(1) : found.getFirst();
+        return followed(
+                args, found.getLast().is("folder") ? found.get(1) : found.getFirst(), probe);
+    }
+
+    private static NodePath followed(Arguments args, NodePath there, NodeProbe probe)
+            throws InterruptedException {
+        return there.is("link") && args.flag("follow").orElse(false)
+                ? NodePath.follow(there.path(), probe)
+                : there;
     }
 
     private static ModulePlan steps(Step step) {

@@ -53,10 +53,6 @@ record FolderCopy(Arguments args, Path source, boolean content) {
         if (there.is("folder") || there.is("link")) {
             return List.of();
         }
-        int mode =
-                args.mode("directory_mode")
-                        .map(wanted -> wanted.after(FileMode.NEW_FOLDER, true))
-                        .orElse(FileMode.NEW_FOLDER);
-        return there.made(args, mode);
+        return there.made(args, args.folderMode());
     }
 }

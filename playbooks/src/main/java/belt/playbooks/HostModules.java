@@ -96,6 +96,7 @@ final class HostModules {
     static ModulePlan reboot(Arguments args) {
         Optional<String> test = args.find("test_command");
         return new ModulePlan.Reboot(
+                Duration.ofSeconds(args.number("pre_reboot_delay", 0)),
                 Duration.ofSeconds(args.number("reboot_timeout", 600)),
                 Duration.ofSeconds(args.number("post_reboot_delay", 0)),
                 test.map(command -> quote(command)).map(c -> "sh -c " + c).orElse("true"));

@@ -252,7 +252,7 @@ final class HostState {
                 });
         write(require(own, Source.TASK), inherited.vars());
         write(require(own, Source.PARAMS), inherited.includeVars());
-        Map<String, @Nullable Object> all = all(own);
+        Map<String, @Nullable Object> all = all(own, Set.of());
         all.putAll(more);
         return new Scope(all, this::read, lookups(task));
     }
@@ -288,10 +288,19 @@ final class HostState {
         return FileLookups.of(task, environment);
     }
 
-    /// The variables that the tasks of other nodes see of this one, in `hostvars`.
+    /// The variables of the node and the play, outside of tasks.
     Scope scope() {
+        return scopeWithout(Set.of());
+    }
+
+    /// The variables that tasks see of this node in `hostvars`: none of the play or its roles.
+    Scope ownScope() {
+        return scopeWithout(Set.of(Source.ROLE_DEFAULTS, Source.PLAY, Source.ROLE_VARS));
+    }
+
+    private Scope scopeWithout(Set<Source> left) {
         return new Scope(
-                all(Map.of()),
+                all(Map.of(), left),
                 this::read,
                 new FileLookups(new SearchPath(List.of(folder)), "files", environment));
     }
@@ -302,10 +311,12 @@ final class HostState {
     }
 
     private synchronized Map<String, @Nullable Object> all(
-            Map<Source, Map<String, @Nullable Object>> own) {
+            Map<Source, Map<String, @Nullable Object>> own, Set<Source> left) {
         Map<String, @Nullable Object> all = new HashMap<>();
         for (Source source : Source.values()) {
-            all.putAll(of(source));
+            if (!left.contains(source)) {
+                all.putAll(of(source));
+            }
             all.putAll(own.getOrDefault(source, Map.of()));
         }
         all.put("inventory_hostname", node());
@@ -335,7 +346,7 @@ final class HostState {
         depth.set(before + 1);
         try {
             return switch (value) {
-                case String text when text.contains("{") -> JinjaTemplate.ofText(text).value(scope);
+                case String text when text.contains("{") -> JinjaTemplate.ofText(text).data(scope);
                 case List<?> list -> {
                     var filled = new ArrayList<@Nullable Object>();
                     list.forEach(item -> filled.add(fill(item, scope)));

@@ -25,7 +25,7 @@ final class HostVars extends AbstractMap<String, @Nullable Object> {
                 hosts.keySet(),
                 name -> {
                     HostState host = hosts.get(name);
-                    return host == null ? null : variables(host.scope());
+                    return host == null ? null : variables(host.ownScope());
                 });
     }
 

@@ -22,7 +22,10 @@ record LineEdit(
     String present(String text) {
         String wanted = line.orElseThrow();
         List<String> lines = new ArrayList<>(text.lines().toList());
-        int match = last(lines, regexp.orElseGet(() -> exactly(wanted)));
+        int match =
+                regexp.map(pattern -> last(lines, pattern))
+                        .filter(at -> at >= 0)
+                        .orElseGet(() -> lines.lastIndexOf(wanted));
         if (match >= 0) {
             lines.set(match, wanted);
         } else if (before.filter("BOF"::equals).isPresent()) {

@@ -4,15 +4,12 @@ import static belt.core.ShellWords.quote;
 
 import belt.core.BeltException;
 import belt.core.Deadline;
-import belt.core.FileFailure;
 import belt.core.StopRequest;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.Condition;
 import belt.provision.step.Step;
-import belt.provision.step.StepScripts;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -45,8 +43,6 @@ record LocalNode(Path folder, Map<String, String> environment, boolean root)
     private static final Duration POLL = Duration.ofMillis(150);
     private static final int CONNECT_MILLIS = 2000;
     private static final int TIMED_OUT = 124;
-    private static final int LAST_LINES = 5;
-    private static final Duration SHORT = Duration.ofMinutes(2);
 
     LocalNode(Path folder, Map<String, String> environment) {
         this(folder, environment, false);
@@ -168,64 +164,12 @@ record LocalNode(Path folder, Map<String, String> environment, boolean root)
     public void carryOut(List<Step> steps, StopRequest stop) throws InterruptedException {
         for (Step step : steps) {
             stop.check();
-            switch (step) {
-                case Step.WaitFor wait -> await(wait, stop);
-                case Step.Directory(var path, int mode) ->
-                        script(
-                                step,
-                                "mkdir -p %1$s && chmod %2$04o %1$s".formatted(quote(path), mode),
-                                null);
-                case Step.WriteFile(var path, var content, int mode) ->
-                        write(
-                                step,
-                                path,
-                                mode,
-                                new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8)));
-                case Step.SendFile(var source, var path, int mode, _) -> {
-                    try (InputStream content = Files.newInputStream(source)) {
-                        write(step, path, mode, content);
-                    } catch (IOException e) {
-                        throw failed(step, FileFailure.reason(e));
-                    }
-                }
-                default ->
-                        script(
-                                step,
-                                StepScripts.find(step).orElseThrow(() -> refused(step.summary())),
-                                null);
+            if (step instanceof Step.WaitFor wait) {
+                await(wait, stop);
+            } else {
+                new AccountSteps(this, new Actor(root, Optional.empty(), Map.of())).carryOut(step);
             }
         }
-    }
-
-    /// The file appears under its name only when it is complete.
-    private void write(Step step, String path, int mode, InputStream content)
-            throws InterruptedException {
-        String script =
-                """
-                umask 077
-                t=%1$s.belt-$$
-                cat >"$t" && chmod %2$04o "$t" && mv -f "$t" %1$s || { c=$?; rm -f "$t"; exit $c; }
-                """
-                        .formatted(quote(path), mode);
-        script(step, script, content);
-    }
-
-    private void script(Step step, String script, @Nullable InputStream input)
-            throws InterruptedException {
-        RemoteCommand command = root ? RemoteCommand.of(script).root() : RemoteCommand.of(script);
-        ExecResult done =
-                run(
-                        (input == null ? command : command.reading(input))
-                                .within(step instanceof Step.Exec exec ? exec.limit() : SHORT));
-        if (!done.ok()) {
-            throw failed(step, done.describe())
-                    .withDetail(String.join("\n", done.lastLines(LAST_LINES)));
-        }
-    }
-
-    private static BeltException failed(Step step, String why) {
-        return new BeltException.OperationFailed(
-                PlaybookProblem.TASK_FAILED, "localhost: cannot " + step.summary() + ": " + why);
     }
 
     private static void await(Step.WaitFor wait, StopRequest stop) throws InterruptedException {

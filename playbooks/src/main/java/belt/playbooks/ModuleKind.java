@@ -15,7 +15,8 @@ enum ModuleKind {
             false,
             "name|update_cache|cache_valid_time|upgrade|autoremove",
             "name state=present|latest|absent update_cache:flag cache_valid_time:number"
-                    + " upgrade=no|yes|safe|full|dist purge:flag autoremove:flag install_recommends:flag"),
+                    + " upgrade=no|yes|safe|full|dist purge:flag autoremove:flag install_recommends:flag"
+                    + " force_apt_get:flag lock_timeout:number"),
     DNF(
             "dnf",
             false,
@@ -43,12 +44,12 @@ enum ModuleKind {
             false,
             "dest src|content",
             "src content dest remote_src:flag force:flag validate mode:mode directory_mode:mode owner group"
-                    + " backup:flag"),
+                    + " backup:flag follow:flag"),
     TEMPLATE(
             "template",
             false,
             "src dest",
-            "src dest force:flag validate mode:mode owner group backup:flag"),
+            "src dest force:flag validate mode:mode owner group backup:flag follow:flag"),
     FILE(
             "file",
             false,
@@ -59,15 +60,15 @@ enum ModuleKind {
             "lineinfile",
             false,
             "path",
-            "path line regexp backrefs:flag state=present|absent create:flag insertafter insertbefore validate mode:mode owner"
-                    + " group backup:flag"),
+            "path line regexp search_string backrefs:flag state=present|absent create:flag insertafter insertbefore"
+                    + " validate mode:mode owner group backup:flag"),
     USER(
             "user",
             false,
             "name",
             "name state=present|absent uid group groups append:flag shell home create_home:flag comment"
                     + " generate_ssh_key:flag ssh_key_type ssh_key_bits:number ssh_key_file ssh_key_comment"
-                    + " system:flag password update_password=always|on_create remove:flag"),
+                    + " system:flag password update_password=always|on_create remove:flag force:flag"),
     GROUP("group", false, "name", "name state=present|absent gid system:flag"),
     SYSCTL(
             "sysctl",
@@ -100,8 +101,9 @@ enum ModuleKind {
             "wait_for",
             false,
             "port|path|timeout",
-            "host port:number path timeout:number state=started|present|absent"),
-    DEBUG("debug", false, "", "msg var"),
+            "host port:number path timeout:number delay:number sleep:number connect_timeout:number search_regex"
+                    + " state=started|stopped|present|absent"),
+    DEBUG("debug", false, "", "msg var verbosity:number"),
     STAT("stat", false, "path", "path follow:flag get_checksum:flag get_mime get_attributes"),
     BLOCKINFILE(
             "blockinfile",
@@ -120,7 +122,11 @@ enum ModuleKind {
             false,
             "name",
             "name state=present|absent params persistent=disabled|present|absent"),
-    REBOOT("reboot", false, "", "reboot_timeout:number post_reboot_delay:number test_command"),
+    REBOOT(
+            "reboot",
+            false,
+            "",
+            "reboot_timeout:number post_reboot_delay:number test_command msg connect_timeout:number pre_reboot_delay:number"),
     MOUNT(
             "mount",
             false,
@@ -137,7 +143,8 @@ enum ModuleKind {
             "get_url",
             false,
             "url dest",
-            "url dest checksum force:flag timeout:number headers mode:mode owner group"),
+            "url dest checksum force:flag timeout:number headers mode:mode owner group"
+                    + " validate_certs:flag url_username url_password force_basic_auth:flag"),
     UNARCHIVE(
             "unarchive",
             false,
@@ -159,7 +166,7 @@ enum ModuleKind {
     TIMEZONE("timezone", false, "name", "name"),
     ASSERT("assert", false, "that", "that fail_msg success_msg quiet"),
     FAIL("fail", false, "", "msg"),
-    PAUSE("pause", false, "", "seconds:number minutes:number"),
+    PAUSE("pause", false, "", "seconds:number minutes:number prompt"),
     SET_FACT("set_fact", false, "", ""),
     PING("ping", false, "", "data"),
     SETUP("setup", false, "", "gather_subset gather_timeout:number filter"),
@@ -248,6 +255,14 @@ enum ModuleKind {
         return word;
     }
 
+    /// Whether it makes or changes one file or folder, which any account may do with its own.
+    boolean writesFiles() {
+        return switch (this) {
+            case COPY, TEMPLATE, FILE, LINEINFILE, BLOCKINFILE, REPLACE, INI_FILE -> true;
+            default -> false;
+        };
+    }
+
     /// Whether it does not change the system by itself, so that it may run without root.
     boolean harmless() {
         return switch (this) {
@@ -282,7 +297,7 @@ enum ModuleKind {
                     INCLUDE_TASKS,
                     INCLUDE_ROLE ->
                     true;
-            default -> false;
+            default -> writesFiles();
         };
     }
 

@@ -63,7 +63,18 @@ sealed interface ModulePlan {
     record Failure(String message) implements ModulePlan {}
 
     /// A wait for a condition, which changes nothing.
-    record Wait(Step.WaitFor step) implements ModulePlan {}
+    ///
+    /// @param delay before the first look
+    record Wait(Duration delay, Step.WaitFor step) implements ModulePlan {}
+
+    /// The same for a condition that only belt can judge.
+    record Poll(String summary, Duration delay, Duration limit, Look look) implements ModulePlan {}
+
+    /// One look at a node.
+    @FunctionalInterface
+    interface Look {
+        boolean holds() throws InterruptedException;
+    }
 
     /// A wait of this length.
     record Pause(Duration time) implements ModulePlan {}
@@ -108,5 +119,7 @@ sealed interface ModulePlan {
     /// @param limit until it answers again
     /// @param delay after that, before the test
     /// @param test a command that must succeed then
-    record Reboot(Duration limit, Duration delay, String test) implements ModulePlan {}
+    /// @param notice before the restart
+    record Reboot(Duration notice, Duration limit, Duration delay, String test)
+            implements ModulePlan {}
 }

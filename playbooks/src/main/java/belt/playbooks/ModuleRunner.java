@@ -32,7 +32,19 @@ record ModuleRunner(
         NodeConnection node, Actor actor, boolean check, Duration limit, StopRequest stop) {
     private static final Duration POLL = Duration.ofMillis(200);
 
-    TaskResult run(Arguments args, Scope scope) throws InterruptedException {
+    TaskResult run(Arguments given, Scope scope) throws InterruptedException {
+        Arguments args = new AccountPaths(node, actor).fit(given);
+        TaskResult done = result(args, scope);
+        return args.task().control().register().isPresent()
+                ? new RegisteredFields(args, probe()).addTo(done)
+                : done;
+    }
+
+    private NodeProbe probe() {
+        return script -> node.look(actor.look(script)).stdout().strip();
+    }
+
+    private TaskResult result(Arguments args, Scope scope) throws InterruptedException {
         return switch (plan(args, scope)) {
             case ModulePlan.Steps plan -> carryOut(plan);
             case ModulePlan.Prepared(var first, var then) -> {
@@ -48,17 +60,19 @@ record ModuleRunner(
             case ModulePlan.Facts(var facts) ->
                     TaskResult.of(Outcome.OK, List.of(), Map.of("ansible_facts", facts));
             case ModulePlan.Failure(String message) -> TaskResult.failed(message.lines().toList());
-            case ModulePlan.Wait(Step.WaitFor wait) when check ->
+            case ModulePlan.Wait(var _, Step.WaitFor wait) when check ->
                     TaskResult.skipped("would " + wait.summary());
-            case ModulePlan.Wait(Step.WaitFor wait) -> {
+            case ModulePlan.Poll poll when check -> TaskResult.skipped("would " + poll.summary());
+            case ModulePlan.Poll poll -> poll(poll);
+            case ModulePlan.Wait(Duration delay, Step.WaitFor wait) -> {
+                pause(delay);
                 node.carryOut(List.of(wait), stop);
                 yield TaskResult.ok();
             }
             case ModulePlan.Pause(Duration time) when check ->
                     TaskResult.skipped("would wait " + time.toSeconds() + " s");
             case ModulePlan.Pause(Duration time) -> {
-                Deadline.in(time).await(POLL, stop::requested);
-                stop.check();
+                pause(time);
                 yield TaskResult.ok();
             }
             case ModulePlan.Command command when check ->
@@ -80,8 +94,7 @@ record ModuleRunner(
             case ModulePlan.Connection _ when check ->
                     TaskResult.skipped("would wait until the node runs commands");
             case ModulePlan.Connection(Duration limit, Duration delay) -> {
-                Deadline.in(delay).await(POLL, stop::requested);
-                stop.check();
+                pause(delay);
                 node.await(limit, stop);
                 yield TaskResult.ok();
             }
@@ -90,7 +103,7 @@ record ModuleRunner(
     }
 
     private ModulePlan plan(Arguments args, Scope scope) throws InterruptedException {
-        NodeProbe probe = script -> node.look(actor.look(script)).stdout().strip();
+        NodeProbe probe = probe();
         SearchPath searched = SearchPath.of(args.task());
         var files = new FileModules(searched);
         return switch (args.task().module()) {
@@ -134,7 +147,7 @@ record ModuleRunner(
             case GET_URL -> FetchModules.getUrl(args);
             case UNARCHIVE -> FetchModules.unarchive(args, probe, searched);
             case URI -> UriModule.plan(args);
-            case WAIT_FOR -> SystemModules.waitFor(args);
+            case WAIT_FOR -> new WaitModule(args, probe).plan();
             case ASYNC_STATUS ->
                     new ModulePlan.Job(
                             BackgroundJob.named(args),
@@ -183,22 +196,16 @@ record ModuleRunner(
 
     /// The task's environment is for the programs that it runs, such as a package manager behind a proxy.
     private void carryOut(List<Step> steps) throws InterruptedException {
-        if (actor.environment().isEmpty()) {
+        if (actor.isRoot() && actor.environment().isEmpty()) {
             node.carryOut(steps, stop);
             return;
         }
         for (Step step : steps) {
-            if (!(step instanceof Step.Exec exec)) {
-                node.carryOut(List.of(step), stop);
-                continue;
-            }
             stop.check();
-            ExecResult done = node.run(actor.command(exec.script()).within(exec.limit()));
-            if (!done.ok()) {
-                throw new BeltException.OperationFailed(
-                                PlaybookProblem.TASK_FAILED,
-                                "cannot " + exec.purpose() + ": " + done.describe())
-                        .withDetail(String.join("\n", done.lastLines(5)));
+            if (step instanceof Step.Exec || !actor.isRoot()) {
+                new AccountSteps(node, actor).carryOut(step);
+            } else {
+                node.carryOut(List.of(step), stop);
             }
         }
     }
@@ -316,9 +323,9 @@ record ModuleRunner(
 
     private TaskResult reboot(ModulePlan.Reboot reboot) throws InterruptedException {
         if (!check) {
+            pause(reboot.notice());
             node.reboot(reboot.limit(), stop);
-            Deadline.in(reboot.delay()).await(POLL, stop::requested);
-            stop.check();
+            pause(reboot.delay());
             ExecResult test = node.run(actor.look(reboot.test()));
             if (!test.ok()) {
                 return TaskResult.failed(failure("test after the restart", test));
@@ -326,5 +333,30 @@ record ModuleRunner(
         }
         return TaskResult.of(
                 Outcome.CHANGED, List.of("restart the node"), Map.of("rebooted", true));
+    }
+
+    private TaskResult poll(ModulePlan.Poll poll) throws InterruptedException {
+        pause(poll.delay());
+        boolean held =
+                Deadline.in(poll.limit())
+                        .await(
+                                Duration.ofSeconds(1),
+                                () -> {
+                                    stop.check();
+                                    return poll.look().holds();
+                                });
+        return held
+                ? TaskResult.ok()
+                : TaskResult.failed(
+                        List.of(
+                                poll.summary()
+                                        + ": not within "
+                                        + poll.limit().toSeconds()
+                                        + " s"));
+    }
+
+    private void pause(Duration time) throws InterruptedException {
+        Deadline.in(time).await(POLL, stop::requested);
+        stop.check();
     }
 }

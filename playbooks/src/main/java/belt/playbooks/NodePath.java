@@ -97,7 +97,7 @@ record NodePath(String path, String kind, int mode, String owner, String detail)
 
     /// Makes it a file with this content.
     ModulePlan write(Arguments args, NodeProbe probe, String content) throws InterruptedException {
-        if (is("folder")) {
+        if (is("folder") || path.endsWith("/") || is("link") && follow(path, probe).is("folder")) {
             throw args.wrong("dest", "is a folder: " + path);
         }
         if (keeps(args)) {
@@ -115,7 +115,7 @@ record NodePath(String path, String kind, int mode, String owner, String detail)
 
     /// Whether `force: no` protects a file that is there.
     boolean keeps(Arguments args) {
-        return is("file") && !args.flag("force").orElse(true);
+        return (is("file") || is("link")) && !args.flag("force").orElse(true);
     }
 
     /// The permissions that the task wants, or those that it has.
@@ -126,7 +126,7 @@ record NodePath(String path, String kind, int mode, String owner, String detail)
         return args.mode().map(wanted -> wanted.after(before, is("folder"))).orElse(before);
     }
 
-    /// Steps that write a file run as root: the owner is set afterwards, to the former one if the task names none.
+    /// The owner is set after the file is written, to the former one if the task names none. A link is replaced.
     ///
     /// @param write makes a step that writes to the given path
     ModulePlan.Steps written(Arguments args, Function<String, Step> write) {
@@ -141,6 +141,17 @@ record NodePath(String path, String kind, int mode, String owner, String detail)
                                     + quote(path)
                                     + ".$(date +%Y-%m-%d@%H:%M:%S)~",
                             SHORT));
+        }
+        boolean folderMissing = is("none") && !detail.isEmpty() && !detail.equals(path);
+        if (folderMissing && args.find("dest").orElse("").endsWith("/")) {
+            steps.addAll(
+                    new NodePath(
+                                    path.substring(0, path.lastIndexOf('/')),
+                                    kind,
+                                    mode,
+                                    owner,
+                                    detail)
+                            .made(args, args.folderMode()));
         }
         Optional<String> validate = args.find("validate");
         if (validate.isPresent()) {
@@ -171,8 +182,8 @@ record NodePath(String path, String kind, int mode, String owner, String detail)
     }
 
     private List<Step> owned(Arguments args) {
-        String wanted = owner(args, is("none") ? "root:root" : owner);
-        return wanted.equals("root:root") ? List.of() : List.of(chown(wanted));
+        String wanted = owner(args, is("none") || is("link") ? args.creator() : owner);
+        return wanted.equals(args.creator()) ? List.of() : List.of(chown(wanted));
     }
 
     /// A file that its program refuses never gets its name. The leading dot keeps others from reading it before.
@@ -215,7 +226,7 @@ record NodePath(String path, String kind, int mode, String owner, String detail)
                             "chmod " + octal + " " + quote(path),
                             SHORT));
         }
-        String present = is("none") ? "root:root" : owner;
+        String present = is("none") ? args.creator() : owner;
         String wantedOwner = owner(args, present);
         if (!wantedOwner.equals(present)) {
             steps.add(chown(wantedOwner));

@@ -40,7 +40,7 @@ final class PlayExecutor {
 
     void run() throws InterruptedException {
         List<String> names = batch.stream().map(HostState::node).toList();
-        batch.forEach(host -> host.learn(Map.of("ansible_play_batch", names)));
+        batch.forEach(host -> host.learn(Map.of("ansible_play_batch", names, "play_hosts", names)));
         if (play.gatherFacts()) {
             each(
                     batch,

@@ -72,6 +72,10 @@ public final class PlayRunner {
     /// The operator's machine, in plays that name it.
     static final String OPERATOR = "localhost";
 
+    /// That of the Ansible whose behaviour belt has.
+    private static final Map<String, Object> VERSION =
+            Map.of("full", "2.14.0", "string", "2.14.0", "major", 2L, "minor", 14L, "revision", 0L);
+
     private final StepRunner stepRunner;
     private final Login login;
 
@@ -221,21 +225,18 @@ public final class PlayRunner {
         groups.put("ungrouped", inventory.members("ungrouped"));
         inventory.groups().keySet().forEach(name -> groups.put(name, inventory.members(name)));
         List<String> names = named.stream().map(HostState::node).toList();
-        return Map.of(
-                "groups",
-                groups,
-                "hostvars",
-                HostVars.of(hosts),
-                "ansible_play_hosts_all",
-                names,
-                "ansible_play_hosts",
-                alive(named),
-                "ansible_play_name",
-                play.name(),
-                "playbook_dir",
-                play.folder().toString(),
-                "ansible_check_mode",
-                options.check());
+        Map<String, Object> magic = new LinkedHashMap<>();
+        magic.put("groups", groups);
+        magic.put("hostvars", HostVars.of(hosts));
+        magic.put("ansible_play_hosts_all", names);
+        magic.put("ansible_play_hosts", alive(named));
+        magic.put("ansible_play_name", play.name());
+        magic.put("playbook_dir", play.folder().toString());
+        magic.put("ansible_check_mode", options.check());
+        magic.put("ansible_diff_mode", options.diff());
+        magic.put("ansible_version", VERSION);
+        inventory.folder().ifPresent(folder -> magic.put("inventory_dir", folder.toString()));
+        return magic;
     }
 
     /// The nodes that still take part, at the time when a task asks.

@@ -34,7 +34,7 @@ final class Privileges {
                             module.word()
                                     + " as "
                                     + user.get()
-                                    + " is not supported by belt: run it as root and name the owner");
+                                    + " is not supported by belt: it changes the system, run it as root");
         }
         Map<String, String> environment = environment(task, host, scope);
         return user.filter(name -> name.equals(login)).isPresent()

@@ -3,14 +3,13 @@ package belt.playbooks;
 import static belt.core.ShellWords.quote;
 
 import belt.core.BeltException;
-import belt.provision.step.Condition;
 import belt.provision.step.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Modules for services and kernel settings, and the wait for a port or path.
+/// Modules for services and kernel settings.
 final class SystemModules {
     private static final Duration SHORT = Duration.ofSeconds(30);
 
@@ -23,7 +22,7 @@ final class SystemModules {
         }
         String file = args.find("sysctl_file").orElse("/etc/sysctl.conf");
         boolean present = args.choice("state", "present").equals("present");
-        String value = present ? args.require("value") : "";
+        String value = present ? kernelValue(args.require("value")) : "";
         String there = "/proc/sys/" + key.replace('.', '/');
         String pattern = "^[[:space:]]*" + key.replace(".", "[./]") + "[[:space:]]*=";
         // each line has a letter in front: a line may be empty, and the output is stripped
@@ -63,14 +62,21 @@ final class SystemModules {
         boolean unknown = runs.equals("?") && args.flag("ignoreerrors").orElse(false);
         boolean wanted = args.flag("reload").orElse(true) || args.flag("sysctl_set").orElse(false);
         boolean apply = present && wanted && !unknown && !runs.equals(value);
-        if (apply) {
-            steps.add(
+        if (apply) { // first: a value that the kernel refuses must not get into the file
+            steps.addFirst(
                     new Step.Exec(
                             "set " + key + "=" + value,
                             "echo " + quote(value) + " >" + there,
                             SHORT));
         }
         return new ModulePlan.Steps(steps);
+    }
+
+    /// Words for yes and no are 1 and 0, as in Ansible.
+    private static String kernelValue(String value) {
+        return value.matches("(?i)y|yes|on|t|true")
+                ? "1"
+                : value.matches("(?i)n|no|off|f|false") ? "0" : value.strip();
     }
 
     static ModulePlan service(Arguments args, NodeProbe probe) throws InterruptedException {
@@ -81,9 +87,26 @@ final class SystemModules {
                                         "read the units anew", "systemctl daemon-reload", SHORT))
                         : List.of();
         Optional<String> unit = args.find("name");
-        return new ModulePlan.Prepared(
-                reload,
-                unit.isPresent() ? unit(args, unit.get(), probe) : new ModulePlan.Steps(List.of()));
+        if (unit.isEmpty()) {
+            return new ModulePlan.Prepared(reload, new ModulePlan.Steps(List.of()));
+        }
+        ModulePlan.Steps steps = unit(args, unit.get(), probe);
+        boolean off =
+                args.find("state").filter("stopped"::equals).isPresent()
+                        || !args.flag("enabled").orElse(true);
+        if (!off || !steps.steps().isEmpty() || args.flag("masked").isPresent()) {
+            return new ModulePlan.Prepared(reload, steps);
+        }
+        // a mistyped unit looks stopped and disabled; a step, since with --check no earlier task
+        // has made it
+        Step known =
+                new Step.Exec(
+                        "find the unit " + unit.get(),
+                        "[ \"$(systemctl show -p LoadState "
+                                + quote(unit.get())
+                                + ")\" != LoadState=not-found ] || { echo 'Could not find the requested service' >&2; exit 1; }",
+                        SHORT);
+        return new ModulePlan.Prepared(Inherited.joined(reload, List.of(known)), steps);
     }
 
     private static ModulePlan.Steps unit(Arguments args, String unit, NodeProbe probe)
@@ -132,32 +155,5 @@ final class SystemModules {
             case "restarted" -> Optional.of(Step.Action.RESTART);
             default -> Optional.of(active ? Step.Action.RELOAD : Step.Action.START);
         };
-    }
-
-    static ModulePlan waitFor(Arguments args) {
-        Duration limit = Duration.ofSeconds(args.number("timeout", 300));
-        String state = args.choice("state", "started");
-        Optional<String> path = args.find("path");
-        int port = args.number("port", 0);
-        if (path.isPresent() && port != 0) {
-            throw args.wrong("port", "and path exclude each other");
-        }
-        if (path.isPresent()) {
-            return new ModulePlan.Wait(
-                    new Step.WaitFor(
-                            new Condition.PathState(path.get(), !state.equals("absent")), limit));
-        }
-        if (port == 0) {
-            return new ModulePlan.Pause(limit); // as in Ansible
-        }
-        if (state.equals("absent")) {
-            throw args.task()
-                    .place()
-                    .wrong(
-                            PlaybookProblem.NOT_SUPPORTED,
-                            "waiting for a port to close is not supported by belt");
-        }
-        String host = args.find("host").orElse("127.0.0.1");
-        return new ModulePlan.Wait(new Step.WaitFor(new Condition.Port(host, port), limit));
     }
 }

@@ -166,7 +166,10 @@ final class TaskListParser {
     /// @param mistakes as for {@link AnsibleYaml#read(String, String, Mistakes)}
     static YamlNode yaml(Path file, Place place, Mistakes mistakes) {
         try {
-            return AnsibleYaml.read(file.toString(), Vault.read(file), mistakes);
+            String text = Vault.read(file);
+            boolean empty =
+                    text.lines().allMatch(line -> line.isBlank() || line.strip().startsWith("#"));
+            return AnsibleYaml.read(file.toString(), empty ? "~" : text, mistakes);
         } catch (IOException e) {
             throw place.wrong(
                     PlaybookProblem.FORM,

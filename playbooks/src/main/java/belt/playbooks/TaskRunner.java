@@ -144,14 +144,16 @@ final class TaskRunner {
                 : done;
     }
 
-    /// A string as a condition means different things in different versions of Ansible.
+    /// A text holds unless it is empty. So would `false` from `-e`, which nobody means: that is refused.
     static boolean holds(String condition, Scope scope) {
         Object value = JinjaTemplate.evaluate(condition, scope);
-        if (value instanceof String) {
+        if (value instanceof String word && word.matches("(?i)false|no|off|0")) {
             throw new JinjaException(
                     PlaybookProblem.NOT_SUPPORTED,
                     0,
-                    "a text as a condition is not supported by belt: compare it, or write | length > 0");
+                    "the text '"
+                            + word
+                            + "' as a condition is not supported by belt: write | bool");
         }
         return JinjaTemplate.truth(value);
     }
@@ -185,14 +187,7 @@ final class TaskRunner {
     }
 
     private TaskResult module(Task task, HostState host, Scope scope) throws InterruptedException {
-        Map<String, @Nullable Object> values = new LinkedHashMap<>();
-        task.arguments()
-                .forEach((name, written) -> {
-                    Object value = host.fill(written, scope);
-                    if (!HostState.OMIT.equals(value)) {
-                        values.put(name, withoutOmitted(value));
-                    }
-                });
+        Map<String, @Nullable Object> values = TaskArguments.of(task, host, scope);
         NodeConnection node = delegation.node(task, host, scope);
         Actor actor = Privileges.actor(task, host, node, scope);
         LocalNode here = node instanceof LocalNode local ? local.as(actor) : null;
@@ -209,7 +204,8 @@ final class TaskRunner {
                             task,
                             values,
                             options.diff(),
-                            Optional.ofNullable(here).map(LocalNode::folder));
+                            Optional.ofNullable(here).map(LocalNode::folder),
+                            Arguments.ROOT);
             arguments.check();
             if (task.module() == ModuleKind.ASYNC_STATUS) {
                 Optional<TaskResult> known = host.job(arguments);
@@ -227,20 +223,6 @@ final class TaskRunner {
         } catch (BeltException e) {
             return problem(e);
         }
-    }
-
-    /// Values of mappings may be omitted, too; items of lists may not, as in Ansible.
-    private static @Nullable Object withoutOmitted(@Nullable Object value) {
-        if (!(value instanceof Map<?, ?> map)) {
-            return value;
-        }
-        Map<String, @Nullable Object> kept = new LinkedHashMap<>();
-        for (Map.Entry<?, ?> entry : map.entrySet()) {
-            if (!HostState.OMIT.equals(entry.getValue())) {
-                kept.put(String.valueOf(entry.getKey()), withoutOmitted(entry.getValue()));
-            }
-        }
-        return kept;
     }
 
     private static TaskResult problem(BeltException e) {

@@ -37,13 +37,7 @@ final class UriModule {
         if (!args.flag("validate_certs").orElse(true)) {
             words.add("-k");
         }
-        args.find("user")
-                .or(() -> args.find("url_username"))
-                .ifPresent(user -> {
-                    String password =
-                            args.find("password").or(() -> args.find("url_password")).orElse("");
-                    config.add("user", user + ":" + password);
-                });
+
         String format = args.choice("body_format", "raw");
         Object body = args.values().get("body");
         if (body != null) {
@@ -69,7 +63,11 @@ final class UriModule {
     static TaskResult result(Arguments args, ExecResult done) {
         int end = done.stdout().lastIndexOf('\n');
         if (!done.ok() || end < 0) {
-            return TaskResult.failed(done.lastLines(3));
+            // Ansible's status for a request without an answer
+            TaskResult lost = TaskResult.failed(done.lastLines(3));
+            lost.values().put("status", -1L);
+            lost.values().put("url", args.require("url"));
+            return args.list("status_code").contains("-1") ? lost.as(TaskEvent.Outcome.OK) : lost;
         }
         String[] words = done.stdout().substring(end + 1).split(" ", 3);
         String content = done.stdout().substring(0, end);

@@ -28,4 +28,11 @@ public final class VariablesFile {
     public static Map<String, @Nullable Object> parse(String name, String text) {
         return Keywords.vars(AnsibleYaml.read(name, text), name);
     }
+
+    /// A YAML document of any form. It may come from a node, so nothing in it is decrypted.
+    ///
+    /// @throws BeltException.InvalidInput if it is no YAML
+    public static @Nullable Object data(String name, String text) {
+        return AnsibleYaml.value(AnsibleYaml.withoutSecrets(AnsibleYaml.read(name, text)));
+    }
 }

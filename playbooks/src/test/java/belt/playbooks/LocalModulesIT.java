@@ -247,4 +247,17 @@ class LocalModulesIT {
                 .containsEntry("ansible_user_id", System.getProperty("user.name"))
                 .containsKeys("ansible_fqdn", "ansible_processor_cores", "ansible_date_time");
     }
+
+    @Test
+    void aVariableThatYamlReadAsOctalIsAMode() throws Exception {
+        assertThat(
+                        play("""
+                        - {copy: {content: a, dest: a, mode: "{{ m }}"}, vars: {m: 0640}}
+                        - {copy: {content: a, dest: b, mode: "{{ m.x }}"}, vars: {m: {x: 600}}}
+                        - {copy: {content: a, dest: c, mode: "{{ m }}"}, vars: {m: 644}}
+                        """)
+                                .getLast())
+                .contains("FAILED", "mode is the decimal number 644: write '0644'");
+        sh("[ $(stat -c %a a) = 640 ] && [ $(stat -c %a b) = 600 ] && [ ! -e c ]");
+    }
 }

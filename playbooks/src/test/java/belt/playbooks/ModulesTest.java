@@ -575,7 +575,7 @@ class ModulesTest {
         play("{command: {argv: [ls, a b], chdir: /srv/x y}}");
         assertThat(node.ran)
                 .containsExactly(
-                        "# echo '$HOME' 'a b' '|' cat",
+                        "# echo \"${HOME-\"\\$HOME\"}\" 'a b' '|' cat",
                         "# echo $HOME | cat",
                         "# cd '/srv/x y' || exit\nls 'a b'");
         assertThatThrownBy(() -> play("{command: {chdir: /srv}}"))
@@ -592,9 +592,6 @@ class ModulesTest {
         play("{command: c, args: {removes: /srv/there}}");
         play("{command: d, args: {removes: /srv/none}}");
         assertThat(node.ran).containsExactly("# b", "# c");
-        assertThat(failure("{command: e, args: {creates: '/srv/*'}}"))
-                .isEqualTo(
-                        "site.yml:3:7: a pattern in creates or removes is not supported by belt");
     }
 
     @Test

@@ -128,7 +128,7 @@ class PlayRunnerTest {
             quoteCharacter = '`',
             value = {
                 "ansible_hostnam == 1 => 'ansible_hostnam' is undefined; did you mean ansible_hostname or ansible_host? [play.undefined]",
-                "ansible_hostname => a text as a condition is not supported by belt: compare it, or write | length > 0 [play.not-supported]"
+                "false | string => the text 'False' as a condition is not supported by belt: write | bool [play.not-supported]"
             })
     void aConditionThatMeansNothingFailsTheTask(String condition, String problem) throws Exception {
         Recap recap = tasks("- {name: x, command: a, when: \"" + condition + "\"}").getFirst();
@@ -452,14 +452,14 @@ class PlayRunnerTest {
                   tasks:
                     - {command: a}
                     - {command: b, become: yes}
-                    - file: {path: /srv/x, state: directory}
+                    - group: {name: x}
                 """;
         play(book, false, Map.of(), ada);
         assertThat(ada.ran).containsExactly("$ a", "# b");
         assertThat(told())
                 .last()
                 .isEqualTo(
-                        "file: FAILED site.yml:5:7: file changes the system: the task needs become: yes");
+                        "group: FAILED site.yml:5:7: group changes the system: the task needs become: yes");
     }
 
     // --check
@@ -503,7 +503,7 @@ class PlayRunnerTest {
                   tasks:
                     - {command: a, become_user: "{{ who }}", environment: {N: 1, ON: yes}}
                     - {command: b, become_user: root}
-                    - {file: {path: /srv/x, state: directory}, become_user: ada}
+                    - {group: {name: x}, become_user: "{{ who }}"}
                 """);
         assertThat(web1.ran)
                 .containsExactly(
@@ -512,7 +512,7 @@ class PlayRunnerTest {
         assertThat(told())
                 .last()
                 .isEqualTo(
-                        "file: FAILED site.yml:8:7: file as ada is not supported by belt: run it as root and name the owner");
+                        "group: FAILED site.yml:8:7: group as ada is not supported by belt: it changes the system, run it as root");
     }
 
     @Test
@@ -643,5 +643,28 @@ class PlayRunnerTest {
         assertThat(recaps)
                 .extracting(recap -> recap.failure().isPresent())
                 .containsExactly(true, false);
+    }
+
+    @Test
+    void aKernelValueIsSetBeforeItIsKept() throws Exception {
+        web1.answers("^printf 'f", 0, "f\nk0", "").answers("^echo 1 >/proc", 1, "", "");
+        tasks("- sysctl: {name: net.ipv4.ip_forward, value: yes}");
+        assertThat(told().getFirst()).contains("FAILED", "cannot set net.ipv4.ip_forward=1");
+        assertThat(web1.ran).noneMatch(script -> script.contains("sed -i"));
+    }
+
+    @Test
+    void aUnitThatDoesNotExistIsNotStopped() throws Exception {
+        web1.answers("is-active", 0, "inactive\n", "").answers("LoadState", 1, "", "");
+        tasks("- service: {name: ngnix, state: stopped}");
+        assertThat(told().getFirst()).contains("FAILED", "cannot find the unit ngnix");
+    }
+
+    @Test
+    void anotherAccountWritesItsOwnFiles() throws Exception {
+        web1.answers("id -un", 0, "app:staff\n", "").answers("printf %s ~", 0, "/home/app", "");
+        tasks("- {copy: {content: a, dest: ~/a, owner: app}, become: yes, become_user: app}");
+        assertThat(told()).containsExactly("copy: CHANGED write /home/app/a (0644)");
+        assertThat(web1.ran.getLast()).startsWith("# exec su -s /bin/sh app").contains("mv -f");
     }
 }

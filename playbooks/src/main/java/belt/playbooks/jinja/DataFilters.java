@@ -1,6 +1,9 @@
 package belt.playbooks.jinja;
 
+import belt.core.BeltException;
 import belt.core.json.JsonReader;
+import belt.playbooks.VariablesFile;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Filters to and from JSON and YAML.
@@ -27,6 +30,8 @@ final class DataFilters {
                     new PythonYaml(given.offset(), given.number("indent", 2), true).text(of);
             case "to_nice_yaml" ->
                     new PythonYaml(given.offset(), given.number("indent", 4), false).text(of);
+            case "tojson" -> forHtml(new PythonJson(given.offset(), -1, true, true).text(of));
+            case "from_yaml" -> of instanceof String text ? yaml(text, given) : of;
             default -> parsed(of, given);
         };
     }
@@ -39,6 +44,21 @@ final class DataFilters {
             return JsonReader.parse(text);
         } catch (JsonReader.Malformed e) {
             throw given.wrong("cannot read its text: " + e.getMessage());
+        }
+    }
+
+    /// Jinja's `tojson` escapes what has a meaning in HTML.
+    private static String forHtml(String json) {
+        return Pattern.compile("[<>&']")
+                .matcher(json)
+                .replaceAll(found -> String.format("\\\\u%04x", (int) found.group().charAt(0)));
+    }
+
+    private static @Nullable Object yaml(String text, Given given) {
+        try {
+            return text.isBlank() ? null : VariablesFile.data("the text", text);
+        } catch (BeltException.InvalidInput e) {
+            throw given.wrong("cannot read " + e.getMessage());
         }
     }
 }

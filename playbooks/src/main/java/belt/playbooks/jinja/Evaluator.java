@@ -14,7 +14,12 @@ final class Evaluator {
     /// The value of a name or member that does not exist.
     ///
     /// @param message the error message if it is used
-    record Undefined(int offset, String message) {}
+    /// @param blank whether it counts as an empty text instead, as that of a condition without `else` does
+    record Undefined(int offset, String message, boolean blank) {
+        Undefined(int offset, String message) {
+            this(offset, message, false);
+        }
+    }
 
     private final Scope scope;
 
@@ -28,7 +33,10 @@ final class Evaluator {
     }
 
     static @Nullable Object defined(@Nullable Object value) {
-        if (value instanceof Undefined(int offset, String message)) {
+        if (value instanceof Undefined(int offset, String message, boolean blank)) {
+            if (blank) {
+                return "";
+            }
             throw new JinjaException(PlaybookProblem.UNDEFINED, offset, message);
         }
         return value;
@@ -42,7 +50,7 @@ final class Evaluator {
             case Expr.DictOf dict -> dict(dict);
             case Expr.Member(int offset, Expr of, Expr key) -> member(offset, eval(of), value(key));
             case Expr.Slice slice -> slice(slice);
-            case Expr.Call call -> call(call);
+            case Expr.Call call -> Methods.apply(call, value(call.of()), list(call.arguments()));
             case Expr.Function call ->
                     Functions.apply(call, list(call.arguments()), named(call.named()), scope);
             case Expr.Filter filter -> filter(filter);
@@ -62,7 +70,7 @@ final class Evaluator {
                     yield eval(then);
                 }
                 yield otherwise == null
-                        ? new Undefined(offset, "the condition has no else")
+                        ? new Undefined(offset, "the condition has no else", true)
                         : eval(otherwise);
             }
         };
@@ -96,7 +104,7 @@ final class Evaluator {
         return dict;
     }
 
-    private static @Nullable Object member(int offset, @Nullable Object of, @Nullable Object key) {
+    static @Nullable Object member(int offset, @Nullable Object of, @Nullable Object key) {
         if (of instanceof Undefined) {
             return of; // as in Ansible: `a.b.c | default(…)` works when a is undefined
         }
@@ -105,6 +113,11 @@ final class Evaluator {
             return map.containsKey(key)
                     ? map.get(key)
                     : new Undefined(offset, "there is no '" + key + "' in it");
+        }
+        if (container instanceof ListFilters.Group group
+                && key instanceof String name
+                && name.matches("grouper|list")) {
+            return group.get(name.equals("list") ? 1 : 0);
         }
         if (container instanceof List<?> list && key instanceof Long n) {
             long index = n < 0 ? list.size() + n : n;
@@ -175,72 +188,6 @@ final class Evaluator {
     private static int bound(int index, int size, int step) {
         int counted = index < 0 ? index + size : index;
         return step > 0 ? Math.clamp(counted, 0, size) : Math.clamp(counted, -1, size - 1);
-    }
-
-    /// The methods of Python's types that playbooks commonly use.
-    private @Nullable Object call(Expr.Call call) {
-        Object of = value(call.of());
-        List<@Nullable Object> arguments = list(call.arguments());
-        if (of instanceof Map<?, ?> map) {
-            boolean get = call.method().equals("get") && !arguments.isEmpty();
-            return get ? got(map, arguments) : ofMap(call, map);
-        }
-        if (!(of instanceof String text)) {
-            throw noMethod(call, of);
-        }
-        String filter =
-                switch (call.method()) {
-                    case "strip" -> "trim";
-                    case "lower", "upper", "capitalize", "title", "replace", "split" ->
-                            call.method();
-                    default -> "";
-                };
-        if (!filter.isEmpty()) {
-            return Filters.apply(filter, text, arguments, Map.of(), call.offset());
-        }
-        if (arguments.size() == 1 && call.method().equals("join")) {
-            return Filters.apply(
-                    "join", arguments.getFirst(), List.of(text), Map.of(), call.offset());
-        }
-        if (arguments.size() == 1 && arguments.getFirst() instanceof String part) {
-            return switch (call.method()) {
-                case "startswith" -> text.startsWith(part);
-                case "endswith" -> text.endsWith(part);
-                default -> throw noMethod(call, of);
-            };
-        }
-        throw noMethod(call, of);
-    }
-
-    private static @Nullable Object got(Map<?, ?> map, List<@Nullable Object> arguments) {
-        Object key = arguments.getFirst();
-        boolean there = key != null && map.containsKey(key);
-        return there ? map.get(key) : arguments.size() > 1 ? arguments.get(1) : null;
-    }
-
-    private static List<?> ofMap(Expr.Call call, Map<?, ?> map) {
-        if (!call.arguments().isEmpty()) {
-            throw noMethod(call, map);
-        }
-        return switch (call.method()) {
-            case "items" ->
-                    map.entrySet().stream().map(e -> pair(e.getKey(), e.getValue())).toList();
-            case "keys" -> List.copyOf(map.keySet());
-            case "values" -> new ArrayList<>(map.values());
-            default -> throw noMethod(call, map);
-        };
-    }
-
-    private static List<@Nullable Object> pair(Object key, @Nullable Object value) {
-        var pair = new ArrayList<@Nullable Object>();
-        pair.add(key);
-        pair.add(value);
-        return pair;
-    }
-
-    private static JinjaException noMethod(Expr.Call call, @Nullable Object of) {
-        return JinjaException.unsupported(
-                call.offset(), "the method " + call.method() + " of " + Values.kind(of));
     }
 
     private Map<String, @Nullable Object> named(Map<String, Expr> arguments) {

@@ -308,6 +308,7 @@ final class ExprParser {
                             name.offset(),
                             arguments.size(),
                             List.copyOf(named.keySet()));
+                    Selection.requireKnown(name.text(), arguments);
                 });
                 of = new Expr.Filter(name.offset(), of, name.text(), arguments, named);
             } else if (token.isWord("is") && filters) {
@@ -334,6 +335,7 @@ final class ExprParser {
         }
         Token name = word("a name behind the dot");
         if (peek().is("(")) {
+            require(() -> Methods.requireKnown(name.text(), name.offset()));
             return new Expr.Call(name.offset(), of, name.text(), arguments());
         }
         return new Expr.Member(name.offset(), of, new Expr.Literal(name.offset(), name.text()));

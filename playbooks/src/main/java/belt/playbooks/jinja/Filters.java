@@ -23,6 +23,7 @@ final class Filters {
                     Map.entry("abs", ""),
                     Map.entry("round", "precision method"),
                     Map.entry("random", "start step seed"),
+                    Map.entry("type_debug", ""),
                     // texts
                     Map.entry("lower", ""),
                     Map.entry("upper", ""),
@@ -39,6 +40,13 @@ final class Filters {
                     Map.entry("quote", ""),
                     Map.entry("basename", ""),
                     Map.entry("dirname", ""),
+                    Map.entry("splitext", ""),
+                    Map.entry("path_join", ""),
+                    Map.entry("urlencode", ""),
+                    Map.entry("format", "*"),
+                    Map.entry("comment", "style * decoration prefix postfix"),
+                    Map.entry("tojson", ""),
+                    Map.entry("from_yaml", ""),
                     Map.entry("b64encode", ""),
                     Map.entry("b64decode", ""),
                     Map.entry("hash", "hashtype"),
@@ -67,6 +75,8 @@ final class Filters {
                     Map.entry("intersect", "b"),
                     Map.entry("symmetric_difference", "b"),
                     Map.entry("zip", "*"),
+                    Map.entry("product", "*"),
+                    Map.entry("groupby", "attribute"),
                     Map.entry("map", "* attribute default"),
                     Map.entry("select", "*"),
                     Map.entry("reject", "*"),
@@ -74,6 +84,8 @@ final class Filters {
                     Map.entry("rejectattr", "*"),
                     // dictionaries
                     Map.entry("combine", "* recursive list_merge"),
+                    Map.entry("dictsort", "case_sensitive by reverse"),
+                    Map.entry("extract", "container morekeys"),
                     Map.entry("dict2items", "key_name value_name"),
                     Map.entry("items2dict", "key_name value_name"));
 
@@ -148,9 +160,21 @@ final class Filters {
                     "hash",
                     "password_hash" ->
                     TextFilters.apply(name, of, given);
-            case "to_json", "to_nice_json", "from_json", "to_yaml", "to_nice_yaml" ->
+            case "type_debug" -> Values.pythonType(of);
+            case "comment" -> CommentFilter.apply(Values.print(of, given.offset()), given);
+            case "format" ->
+                    PythonFormat.of(given.offset(), Values.print(of, given.offset()), given.rest());
+            case "splitext", "path_join", "urlencode" -> PathFilters.apply(name, of, given);
+            case "to_json",
+                    "to_nice_json",
+                    "tojson",
+                    "from_yaml",
+                    "from_json",
+                    "to_yaml",
+                    "to_nice_yaml" ->
                     DataFilters.apply(name, of, given);
-            case "combine", "dict2items", "items2dict" -> MapFilters.apply(name, of, given);
+            case "combine", "dictsort", "extract", "dict2items", "items2dict" ->
+                    MapFilters.apply(name, of, given);
             case "map", "select", "reject", "selectattr", "rejectattr" ->
                     Selection.apply(name, ListFilters.items(of, given), given);
             case "join",
@@ -170,6 +194,8 @@ final class Filters {
                     "difference",
                     "intersect",
                     "symmetric_difference",
+                    "product",
+                    "groupby",
                     "zip" ->
                     ListFilters.apply(name, of, given);
             default -> throw new BeltException.Bug("the filter " + name + " is not built in");

@@ -9,9 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/// The functions of expressions: `lookup`, `query` or `q`, and `range`.
+/// The functions of expressions: `lookup`, `query` or `q`, `range` and `dict`.
 final class Functions {
-    private static final Set<String> NAMES = Set.of("lookup", "query", "q", "range");
+    private static final Set<String> NAMES = Set.of("lookup", "query", "q", "range", "dict");
     private static final long LONGEST = 100_000;
 
     private Functions() {}
@@ -22,7 +22,7 @@ final class Functions {
             throw JinjaException.unsupported(
                     call.offset(), "calling the function '" + call.name() + "'");
         }
-        if (call.name().equals("range")) {
+        if (call.name().equals("range") || call.name().equals("dict")) {
             return;
         }
         if (call.arguments().isEmpty()) {
@@ -41,6 +41,9 @@ final class Functions {
             Scope scope) {
         if (call.name().equals("range")) {
             return range(call, arguments);
+        }
+        if (call.name().equals("dict")) {
+            return dict(call, arguments, named);
         }
         String kind = String.valueOf(arguments.getFirst());
         Lookups.requireKnown(kind, call.offset());
@@ -93,5 +96,31 @@ final class Functions {
                 LongStream.iterate(from, n -> step > 0 ? n < to : n > to, n -> n + step)
                         .boxed()
                         .toList());
+    }
+
+    /// Of dictionaries or lists of pairs, and of the arguments by name.
+    private static Map<String, @Nullable Object> dict(
+            Expr.Function call,
+            List<@Nullable Object> arguments,
+            Map<String, @Nullable Object> named) {
+        Map<String, @Nullable Object> dict = new LinkedHashMap<>();
+        for (Object argument : arguments) {
+            Object all = argument instanceof Map<?, ?> map ? Values.pairs(map) : argument;
+            if (!(all instanceof List<?> pairs)) {
+                throw JinjaException.wrong(
+                        call.offset(), "dict needs pairs, not " + Values.kind(all));
+            }
+            for (Object each : pairs) {
+                if (!(each instanceof List<?> pair
+                        && pair.size() == 2
+                        && pair.getFirst() instanceof String key)) {
+                    throw JinjaException.wrong(
+                            call.offset(), "dict needs pairs of a text and a value");
+                }
+                dict.put(key, pair.getLast());
+            }
+        }
+        dict.putAll(named);
+        return dict;
     }
 }

@@ -15,7 +15,13 @@ public final class JinjaTemplate {
 
         record If(List<Branch> branches, List<Piece> otherwise) implements Piece {}
 
-        record For(List<String> names, Expr of, List<Piece> body, List<Piece> otherwise)
+        /// @param filter which items count; null for all
+        record For(
+                List<String> names,
+                Expr of,
+                @Nullable Expr filter,
+                List<Piece> body,
+                List<Piece> otherwise)
                 implements Piece {}
 
         record Set(String name, Expr value) implements Piece {}
@@ -23,22 +29,47 @@ public final class JinjaTemplate {
 
     record Branch(Expr condition, List<Piece> body) {}
 
+    /// Filters whose result Ansible never reads as data.
+    private static final List<String> TEXT_FILTERS =
+            List.of("string", "to_json", "to_nice_json", "tojson", "to_yaml", "to_nice_yaml");
+
     private final List<Piece> pieces;
 
-    private JinjaTemplate(List<Piece> pieces) {
-        this.pieces = pieces;
+    /// How many newlines the text ends with. As in Ansible, its result ends with at least as many.
+    private final int newlines;
+
+    private JinjaTemplate(String text, boolean file) {
+        newlines = newlinesAtEnd(text);
+        pieces =
+                new TemplateParser(text.substring(0, text.length() - Math.min(1, newlines)), file)
+                        .parse();
+    }
+
+    private static int newlinesAtEnd(CharSequence text) {
+        int end = text.length();
+        while (end > 0 && text.charAt(end - 1) == '\n') {
+            end--;
+        }
+        return text.length() - end;
+    }
+
+    private String ended(String text) {
+        return text + "\n".repeat(Math.max(0, newlines - newlinesAtEnd(text)));
     }
 
     /// A template file, as Ansible's module `template` reads it: the newline after a `{% %}` is removed
     /// (`trim_blocks`), and line ends are normalized (`newline_sequence`).
     public static JinjaTemplate ofFile(String text) {
         String lines = text.replace("\r\n", "\n").replace('\r', '\n');
-        return new JinjaTemplate(new TemplateParser(lines, true).parse());
+        if (lines.startsWith("#jinja2:")) {
+            throw JinjaException.unsupported(0, "the line #jinja2:");
+        }
+        return new JinjaTemplate(lines, true);
     }
 
     /// A string in a playbook.
     public static JinjaTemplate ofText(String text) {
-        return new JinjaTemplate(new TemplateParser(text, false).parse());
+        return new JinjaTemplate(text, false);
     }
 
     /// Evaluates a bare expression, as in `when`.
@@ -72,23 +103,40 @@ public final class JinjaTemplate {
     public String render(Scope scope) {
         var out = new StringBuilder();
         render(pieces, scope, out);
-        return out.toString();
+        return ended(out.toString());
     }
 
     /// The value itself if the whole text is one `{{ … }}`, so that lists stay lists; else the text. One newline behind
     /// it counts only for a string or a number, as in Ansible.
     public @Nullable Object value(Scope scope) {
-        boolean newline =
-                pieces.size() == 2
-                        && pieces.getLast() instanceof Piece.Text(String text)
-                        && text.equals("\n");
-        if ((pieces.size() == 1 || newline)
-                && pieces.getFirst() instanceof Piece.Print(Expr expr)) {
+        if (pieces.size() == 1 && pieces.getFirst() instanceof Piece.Print(Expr expr)) {
             Object value = Values.settled(new Evaluator(scope).value(expr));
             boolean line = value instanceof String || value instanceof Number;
-            return newline && line ? Values.print(value, expr.offset()) + "\n" : value;
+            return newlines > 0 && line ? ended(Values.print(value, expr.offset())) : value;
         }
         return render(scope);
+    }
+
+    /// The value of a variable: as {@link #value}, but a text that has the form of a list, a dictionary or a truth
+    /// value becomes one, unless a filter such as `to_json` has made it.
+    public @Nullable Object data(Scope scope) {
+        Object value = value(scope);
+        boolean plain = pieces.stream().allMatch(Piece.Text.class::isInstance);
+        return value instanceof String text && !plain && !printsText(pieces)
+                ? PythonLiteral.of(text)
+                : value;
+    }
+
+    private static boolean printsText(List<Piece> pieces) {
+        return pieces.size() == 1
+                && switch (pieces.getFirst()) {
+                    case Piece.Print(Expr.Filter filter) -> TEXT_FILTERS.contains(filter.name());
+                    case Piece.If(var branches, var otherwise) ->
+                            printsText(otherwise)
+                                    || branches.stream()
+                                            .anyMatch(branch -> printsText(branch.body()));
+                    default -> false;
+                };
     }
 
     private static void render(List<Piece> pieces, Scope scope, StringBuilder out) {
@@ -119,6 +167,14 @@ public final class JinjaTemplate {
 
     private static void loop(Piece.For loop, Scope scope, StringBuilder out) {
         List<@Nullable Object> items = items(loop, new Evaluator(scope).value(loop.of()));
+        Expr filter = loop.filter();
+        if (filter != null) {
+            items.removeIf(item -> {
+                Scope inner = scope.inner();
+                bind(loop, item, inner);
+                return !Values.truth(new Evaluator(inner).value(filter));
+            });
+        }
         if (items.isEmpty()) {
             render(loop.otherwise(), scope, out);
         }

@@ -1,5 +1,6 @@
 package belt.playbooks.jinja;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -7,11 +8,32 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Filters of lists.
 final class ListFilters {
+    /// A result of `groupby`: a pair whose parts also have the names `grouper` and `list`.
+    static final class Group extends AbstractList<@Nullable Object> {
+        private final @Nullable Object key;
+        private final List<@Nullable Object> members = new ArrayList<>();
+
+        private Group(@Nullable Object key) {
+            this.key = key;
+        }
+
+        @Override
+        public @Nullable Object get(int index) {
+            return Objects.checkIndex(index, 2) == 0 ? key : members;
+        }
+
+        @Override
+        public int size() {
+            return 2;
+        }
+    }
+
     private ListFilters() {}
 
     static @Nullable Object apply(String name, @Nullable Object of, Given given) {
@@ -24,7 +46,9 @@ final class ListFilters {
                     of instanceof String text
                             ? new StringBuilder(text).reverse().toString()
                             : items(of, given).reversed();
-            case "sort" -> sort(items(of, given), given);
+            case "sort" -> sort(items(of, given), given.get("attribute"), given);
+            case "groupby" -> groups(items(of, given), given);
+            case "product" -> product(of, given);
             case "unique" ->
                     unique(
                             items(of, given),
@@ -84,9 +108,10 @@ final class ListFilters {
     }
 
     /// Jinja compares texts without regard to case unless told otherwise, and its sort is stable.
-    private static List<@Nullable Object> sort(List<@Nullable Object> items, Given given) {
+    static List<@Nullable Object> sort(
+            List<@Nullable Object> items, @Nullable Object path, Given given) {
         Comparator<@Nullable Object> order =
-                order(given.get("attribute"), given.flag("case_sensitive", false), given);
+                order(path, given.flag("case_sensitive", false), given);
         boolean reverse = given.flag("reverse", false);
         items.sort(reverse ? Collections.reverseOrder(order) : order);
         return items;
@@ -205,5 +230,36 @@ final class ListFilters {
         }
         left.addAll(right);
         return unique(left, true, null, given);
+    }
+
+    private static List<Group> groups(List<@Nullable Object> items, Given given) {
+        Object path = given.require("attribute");
+        var groups = new ArrayList<Group>();
+        for (Object item : sort(items, path, given)) {
+            Object key = Evaluator.defined(Evaluator.attribute(item, path, given.offset()));
+            if (groups.isEmpty()
+                    || !Values.equal(folded(groups.getLast().key, false), folded(key, false))) {
+                groups.add(new Group(key));
+            }
+            groups.getLast().members.add(item);
+        }
+        return groups;
+    }
+
+    private static List<List<@Nullable Object>> product(@Nullable Object first, Given given) {
+        var factors = new ArrayList<@Nullable Object>(given.rest());
+        factors.addFirst(first);
+        List<List<@Nullable Object>> rows = List.of(new ArrayList<@Nullable Object>());
+        for (Object factor : factors) {
+            var longer = new ArrayList<List<@Nullable Object>>();
+            for (List<@Nullable Object> row : rows) {
+                for (Object item : items(factor, given)) {
+                    longer.add(new ArrayList<@Nullable Object>(row));
+                    longer.getLast().add(item);
+                }
+            }
+            rows = longer;
+        }
+        return rows;
     }
 }

@@ -10,9 +10,11 @@ import org.jspecify.annotations.Nullable;
 final class MapFilters {
     private MapFilters() {}
 
-    static Object apply(String name, @Nullable Object of, Given given) {
+    static @Nullable Object apply(String name, @Nullable Object of, Given given) {
         return switch (name) {
             case "combine" -> combine(of, given);
+            case "dictsort" -> sorted(of, given);
+            case "extract" -> extracted(of, given);
             case "dict2items" -> items(of, given);
             default -> dictionary(of, given);
         };
@@ -109,5 +111,28 @@ final class MapFilters {
             dictionary.put(name, item.get(value));
         }
         return dictionary;
+    }
+
+    private static List<@Nullable Object> sorted(@Nullable Object of, Given given) {
+        long part =
+                switch (given.text("by", "key")) {
+                    case "key" -> 0;
+                    case "value" -> 1;
+                    default ->
+                            throw given.wrong("sorts by key or value, not by " + given.get("by"));
+                };
+        return ListFilters.sort(Values.pairs(map(of, given)), part, given);
+    }
+
+    /// What a container has under a key, and below that under further keys.
+    private static @Nullable Object extracted(@Nullable Object key, Given given) {
+        Object value = Evaluator.member(given.offset(), given.require("container"), key);
+        Object more = given.get("morekeys");
+        if (more != null) {
+            for (Object next : more instanceof List<?> keys ? keys : List.of(more)) {
+                value = Evaluator.member(given.offset(), value, next);
+            }
+        }
+        return value;
     }
 }

@@ -26,7 +26,7 @@ final class NumberFilters {
             case Double d -> (long) d.doubleValue();
             case Boolean b -> b ? 1L : 0L;
             case String s when base != 10 -> digits(s.strip(), base, given);
-            case String s when s.strip().matches("[+-]?\\d{1,18}") -> Long.parseLong(s.strip());
+            case String s when s.strip().matches("[+-]?\\d+") -> whole(s.strip(), given);
             case String s when s.strip().matches("[+-]?\\d{1,15}\\.\\d*") ->
                     (long) Double.parseDouble(s.strip());
             case null, default -> given.get("default", 0L);
@@ -101,5 +101,13 @@ final class NumberFilters {
         return new BigDecimal(Values.number(value))
                 .setScale(given.number("precision", 0), mode)
                 .doubleValue();
+    }
+
+    private static long whole(String digits, Given given) {
+        try {
+            return Long.parseLong(digits);
+        } catch (NumberFormatException _) {
+            throw given.unsupported("of " + digits + ", which has more than 63 bits,");
+        }
     }
 }

@@ -58,7 +58,7 @@ public final class Scope {
         values.put(name, value);
     }
 
-    boolean has(String name) {
+    public boolean has(String name) {
         return values.containsKey(name) || outer != null && outer.has(name);
     }
 

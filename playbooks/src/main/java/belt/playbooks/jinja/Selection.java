@@ -66,4 +66,18 @@ final class Selection {
         }
         return mapped;
     }
+
+    /// Rejects an unknown filter or test that one of these filters names by a literal.
+    static void requireKnown(String filter, List<Expr> arguments) {
+        int at = filter.endsWith("attr") ? 1 : 0;
+        if (arguments.size() > at
+                && arguments.get(at) instanceof Expr.Literal(int offset, String name)) {
+            switch (filter) {
+                case "map" -> Filters.requireKnown(name, offset);
+                case "select", "reject", "selectattr", "rejectattr" ->
+                        Tests.requireKnown(name, offset);
+                default -> {}
+            }
+        }
+    }
 }

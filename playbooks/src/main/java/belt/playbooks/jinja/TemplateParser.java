@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Parses a template. Whitespace is handled as in Jinja2 with its defaults, plus `trim_blocks` for files.
+/// Parses a template. Whitespace is handled as in Jinja2 with `trim_blocks`.
 final class TemplateParser {
     private static final Pattern OPEN = Pattern.compile("\\{\\{|\\{%|\\{#");
     private static final Pattern FOR =
@@ -19,7 +19,7 @@ final class TemplateParser {
     private static final int MAX_DEPTH = 100;
 
     private final String text;
-    private final boolean trimBlocks;
+    private final boolean file;
     private int at;
     private boolean stripNext;
     private int depth;
@@ -27,9 +27,10 @@ final class TemplateParser {
     /// What is wrong in single `{{ … }}`: parsing goes on behind them.
     private final List<JinjaException> wrong = new ArrayList<>();
 
-    TemplateParser(String text, boolean trimBlocks) {
+    /// @param file whether it is a file, not a string of a playbook
+    TemplateParser(String text, boolean file) {
         this.text = text;
-        this.trimBlocks = trimBlocks;
+        this.file = file;
     }
 
     List<Piece> parse() {
@@ -100,7 +101,7 @@ final class TemplateParser {
         boolean strip = text.charAt(close - 1) == '-' && close - 1 >= from;
         String inside = text.substring(Math.min(from, close), strip ? close - 1 : close);
         try {
-            pieces.add(new Piece.Print(ExprParser.parse(inside, from, !trimBlocks)));
+            pieces.add(new Piece.Print(ExprParser.parse(inside, from, !file)));
         } catch (JinjaException e) {
             wrong.add(e);
         }
@@ -150,7 +151,7 @@ final class TemplateParser {
     private void after(int close, String mark, boolean strip, boolean block) {
         at = close + mark.length();
         stripNext = strip;
-        if (!strip && block && trimBlocks && text.startsWith("\n", at)) {
+        if (!strip && block && text.startsWith("\n", at)) {
             at++;
         }
     }
@@ -207,8 +208,13 @@ final class TemplateParser {
         }
         List<String> names = List.of(parts.group(1).split("\\s*,\\s*"));
         Expr of = ExprParser.parse(parts.group(2), tag.restOffset() + parts.start(2));
-        if (of instanceof Expr.Conditional) {
-            throw JinjaException.unsupported(tag.offset(), "a condition in {% for %}");
+        Expr filter = null;
+        if (of instanceof Expr.Conditional(var _, Expr all, Expr condition, var other)) {
+            if (other != null) {
+                throw JinjaException.unsupported(tag.offset(), "else in the head of {% for %}");
+            }
+            of = all;
+            filter = condition;
         }
         var body = new ArrayList<Piece>();
         var otherwise = new ArrayList<Piece>();
@@ -217,7 +223,7 @@ final class TemplateParser {
             end = body(otherwise, Set.of("endfor"));
         }
         closed(tag, end, "endfor");
-        return new Piece.For(names, of, body, otherwise);
+        return new Piece.For(names, of, filter, body, otherwise);
     }
 
     private static void closed(Tag open, Tag end, String word) {

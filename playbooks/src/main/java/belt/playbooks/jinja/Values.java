@@ -1,6 +1,7 @@
 package belt.playbooks.jinja;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -155,6 +156,33 @@ final class Values {
             case Map<?, ?> _ -> "a dictionary";
             case Evaluator.Undefined _ -> "an undefined value";
             default -> value.getClass().getSimpleName();
+        };
+    }
+
+    /// The keys of a dictionary, each with its value.
+    static List<@Nullable Object> pairs(Map<?, ?> map) {
+        var pairs = new ArrayList<@Nullable Object>();
+        map.forEach((key, value) -> pairs.add(pair(key, value)));
+        return pairs;
+    }
+
+    static List<@Nullable Object> pair(@Nullable Object first, @Nullable Object second) {
+        var pair = new ArrayList<@Nullable Object>();
+        pair.add(first);
+        pair.add(second);
+        return pair;
+    }
+
+    /// The name of Python's type.
+    static String pythonType(@Nullable Object value) {
+        return switch (value) {
+            case null -> "NoneType";
+            case Boolean _ -> "bool";
+            case Long _ -> "int";
+            case Double _ -> "float";
+            case List<?> _ -> "list";
+            case Map<?, ?> _ -> "dict";
+            default -> "str";
         };
     }
 }

@@ -102,7 +102,6 @@ class JinjaTemplateTest {
                 "{{ nam }} => 'nam' is undefined; did you mean name?",
                 "{{ dict.x }} => there is no 'x' in it",
                 "{{ list[5] }} => the list has no item 5",
-                "{{ n if false }} => the condition has no else",
                 "{{ nothing | first }} => the list is empty"
             })
     void doesNotPrintWhatIsUndefined(String template, String message) {
@@ -163,5 +162,19 @@ class JinjaTemplateTest {
         assertThat(JinjaTemplate.ofText("{{ list }}").value(scope()))
                 .isEqualTo(List.of("b", "A", "c"));
         assertThat(JinjaTemplate.ofText(" {{ n }}").value(scope())).isEqualTo(" 7");
+    }
+
+    @Test
+    void unknownNamesAreFoundWithoutValues() {
+        for (String text : List.of("a.nope()", "a | map('nope')", "a | selectattr('b', 'nope')")) {
+            assertThatThrownBy(() -> JinjaTemplate.check(text)).hasMessageContaining("'nope'");
+        }
+    }
+
+    @Test
+    void dataIsNeitherEvaluatedNorDecrypted() {
+        assertThat(PythonLiteral.of("[range(2)]")).isEqualTo("[range(2)]");
+        assertThatThrownBy(() -> JinjaTemplate.evaluate("'a: !vault x' | from_yaml", scope()))
+                .hasMessageContaining("data has no tag !vault");
     }
 }

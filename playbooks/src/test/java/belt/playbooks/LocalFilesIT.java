@@ -1,0 +1,168 @@
+package belt.playbooks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Links, homes, patterns and registered fields, with real programs. The expectations are what ansible-playbook 2.14 does.
+class LocalFilesIT {
+    @TempDir private Path folder;
+
+    private List<String> play(String tasks) throws InterruptedException {
+        return new LocalPlay(folder, Map.of()).run(tasks);
+    }
+
+    private void sh(String script) throws Exception {
+        new LocalPlay(folder, Map.of()).sh(script);
+    }
+
+    @Test
+    void aCopyReplacesALinkUnlessItFollows() throws Exception {
+        sh("echo old >real; for l in a b c; do ln -s real $l; done; ln -s . here");
+        assertThat(
+                        play(
+                                """
+                                - copy: {content: A, dest: a}
+                                - copy: {content: B, dest: b, follow: yes}
+                                - copy: {content: C, dest: c, force: no}
+                                - copy: {content: D, dest: here}
+                                """))
+                .satisfiesExactly(
+                        a -> assertThat(a).isEqualTo("copy: CHANGED"),
+                        b -> assertThat(b).isEqualTo("copy: CHANGED"),
+                        c -> assertThat(c).isEqualTo("copy: OK"),
+                        d -> assertThat(d).contains("dest is a folder"));
+        sh("[ ! -L a ] && [ $(cat a) = A ] && [ -L b ] && [ -L c ] && [ $(cat real) = B ]");
+    }
+
+    @Test
+    void aSlashAtTheEndMakesTheFolder() throws Exception {
+        sh("echo a >a");
+        assertThat(
+                        play(
+                                """
+                                - {copy: {src: a, dest: x/y/, mode: "0600"}, register: r}
+                                - debug: {msg: "{{ r.dest | replace(d, '') }} {{ r.mode }} {{ r.size }} {{ r.checksum[:7] }}"}
+                                """))
+                .containsExactly("copy: CHANGED", "debug: OK /x/y/a 0600 2 3f78685");
+        sh("[ $(stat -c %a x/y) = 755 ]");
+    }
+
+    @Test
+    void aLinkNeedsItsTargetWhichGetsTheMode() throws Exception {
+        sh("touch real");
+        assertThat(
+                        play("""
+                        - file: {path: a, src: real, state: link, mode: "0600"}
+                        - file: {path: b, src: none, state: link, force: yes}
+                        - file: {path: c, src: none, state: link}
+                        """)
+                                .getLast())
+                .contains("FAILED", "src does not exist");
+        sh("[ $(stat -c %a real) = 600 ] && [ -L b ] && [ ! -L c ]");
+        assertThat(play("- file: {path: ., state: file}").getLast()).contains("is a folder");
+    }
+
+    @Test
+    void homesAndVariablesAreExpanded() throws Exception {
+        assertThat(
+                        play("""
+                        - environment: {HOME: "{{ d }}/h", A: b c}
+                          block:
+                          - file: {path: ~/x, state: directory}
+                          - {command: 'printf %s, ~/a a~ "$A" ${A}d $NOPE ${NOPE} $1 "*"', register: r}
+                          - debug: {msg: "{{ r.stdout | replace(d, '') }} {{ r.cmd[2] }}"}
+                        """)
+                                .getLast())
+                .isEqualTo("debug: OK /h/a,a~,b c,b cd,$NOPE,${NOPE},$1,*, ~/a");
+        sh("[ -d h/x ]");
+    }
+
+    @Test
+    void createsMayBeAPatternBelowChdir() throws Exception {
+        sh("mkdir sub; touch 'sub/a b.1'");
+        assertThat(
+                        play(
+                                """
+                                - {command: "false", args: {chdir: sub, creates: "a b.*"}, register: r}
+                                - {command: "true", args: {chdir: sub, creates: "c*"}}
+                                - debug: {msg: "{{ r.rc }}"}
+                                """))
+                .containsExactly("command: OK", "command: CHANGED", "debug: OK 0");
+    }
+
+    @Test
+    void anArchiveWithoutItsTopFolderGetsTheRights() throws Exception {
+        sh("mkdir -p pkg/bin to; touch pkg/bin/a; tar -cf p.tar pkg; chmod 700 to");
+        String task =
+                "- unarchive: {src: p.tar, dest: to, extra_opts: [--strip-components=1], mode: '0755'}\n";
+        assertThat(play(task + task)).containsExactly("unarchive: CHANGED", "unarchive: OK");
+        sh("[ $(stat -c %a to/bin/a) = 755 ] && [ $(stat -c %a to) = 700 ]");
+    }
+
+    @Test
+    void aLineIsAddedOnceAlthoughTheExpressionDoesNotMatchIt() throws Exception {
+        sh("echo 'a.b' >f");
+        String task = "- lineinfile: {path: f, search_string: a.b, line: new}\n";
+        assertThat(play(task + task)).containsExactly("lineinfile: CHANGED", "lineinfile: OK");
+    }
+
+    @Test
+    void waitsForTextsAndClosedPorts() throws Exception {
+        sh("printf 'a\\nready\\n' >log");
+        assertThat(
+                        play(
+                                """
+                                - wait_for: {path: log, search_regex: ^ready}
+                                - wait_for: {path: log, search_regex: never, timeout: 0}
+                                """))
+                .containsExactly(
+                        "wait_for: OK", "wait_for: FAILED wait for 'never' in log: not within 0 s");
+        int port;
+        String closed = "- wait_for: {port: %d, state: stopped, timeout: 0}\n";
+        try (var server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            port = server.getLocalPort();
+            assertThat(play(closed.formatted(port)).getFirst()).contains("FAILED");
+            Thread.ofVirtual().start(() -> greet(server));
+            assertThat(
+                            play(
+                                    "- wait_for: {port: %d, search_regex: ^SSH, timeout: 20}"
+                                            .formatted(port)))
+                    .containsExactly("wait_for: OK");
+        }
+        assertThat(
+                        play(
+                                closed.formatted(port)
+                                        + "- {uri: {url: 'http://127.0.0.1:%d', status_code: [200, -1]}, register: r}\n"
+                                                .formatted(port)
+                                        + "- debug: {var: r.status}"))
+                .containsExactly("wait_for: OK", "uri: OK", "debug: OK r.status: -1");
+    }
+
+    private static void greet(ServerSocket server) {
+        while (!server.isClosed()) {
+            try (var client = server.accept()) {
+                client.getOutputStream().write("SSH-2.0\n".getBytes(StandardCharsets.UTF_8));
+            } catch (IOException _) {
+                // the client is gone, or the test has closed the server
+            }
+        }
+    }
+
+    @Test
+    void theRightsOfAnArchiveStayBelowItsDestination() throws Exception {
+        sh(
+                "mkdir to; touch outside; chmod 644 outside; ln -s $PWD/outside link; tar -cPf p.tar $PWD/outside link");
+        assertThat(play("- unarchive: {src: p.tar, dest: to, mode: '0600'}"))
+                .containsExactly("unarchive: CHANGED");
+        sh("[ $(stat -c %a outside) = 644 ] && [ $(stat -c %a to/$PWD/outside) = 600 ]");
+    }
+}
