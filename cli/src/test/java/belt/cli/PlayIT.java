@@ -21,19 +21,22 @@ class PlayIT {
     void begin() throws Exception {
         run = new BeltRun(folder);
         sshd = TestSshd.start(Files.createDirectory(folder.resolve("sshd")));
-        for (String name : new String[] {"web1", "web2"}) {
-            run.belt(
-                    0,
-                    "machine",
-                    "create",
-                    "--driver=generic",
-                    "--generic-ip-address=127.0.0.1",
-                    "--generic-ssh-port=" + sshd.port(),
-                    "--generic-ssh-key=" + sshd.clientKey(),
-                    "--bare",
-                    name);
-        }
+        create("web1", sshd);
+        create("web2", sshd);
         run.belt(0, "ssh", "web1", "true"); // pins the host key, which is reported once
+    }
+
+    private void create(String name, TestSshd on) {
+        run.belt(
+                0,
+                "machine",
+                "create",
+                "--driver=generic",
+                "--generic-ip-address=127.0.0.1",
+                "--generic-ssh-port=" + on.port(),
+                "--generic-ssh-key=" + on.clientKey(),
+                "--bare",
+                name);
     }
 
     @AfterEach
@@ -109,5 +112,56 @@ class PlayIT {
                 "-e",
                 "d=two words");
         assertThat(run.err).contains("<x y> <it's> <f(\"1\")> <two words>");
+    }
+
+    @Test
+    void aNodeThatIsDownDropsOutAndTheOthersRun() throws Exception {
+        try (TestSshd other = TestSshd.start(Files.createDirectory(folder.resolve("other")))) {
+            create("down", other);
+        }
+        book("- {command: 'true', ignore_errors: yes}");
+        run.belt(9, "play", "site.yaml", "web1", "down");
+        assertThat(run.out).contains("web1\t1\t1\t0\t0\n", "down\t0\t0\t0\t1\n");
+        assertThat(run.err).contains("down: failed  connection");
+        run.belt(7, "play", "site.yaml", "@last-failed");
+
+        Path site = folder.resolve("site.yaml");
+        Files.writeString(site, "- {hosts: web1, tasks: [command: 'true']}");
+        run.belt(0, "play", "site.yaml", "@all");
+
+        Files.writeString(site, "- {hosts: all, any_errors_fatal: yes, tasks: [command: 'true']}");
+        run.belt(9, "play", "site.yaml", "@all");
+        assertThat(run.err)
+                .doesNotContain("changed")
+                .contains("the play ended at the gathering of facts");
+    }
+
+    @Test
+    void aTaskIsDelegatedToAMachineThatWasNotChosen() throws IOException {
+        book("- {command: 'true', delegate_to: web2}");
+        run.belt(0, "play", "site.yaml", "-l", "web1");
+        assertThat(run.out).contains("web1\t1\t1\t0\t0\n").doesNotContain("web2");
+    }
+
+    @Test
+    void anInventoryChoosesItsMachines() throws IOException {
+        book("- debug: {msg: '{{ color }} {{ group_names }} {{ ansible_check_mode }}'}");
+        Path program = folder.resolve("hosts");
+        Files.writeString(
+                program,
+                """
+                #!/bin/sh
+                case $1 in
+                --list) echo '{"web": ["web2", "ghost"], "prod": {"children": ["web"]}}' ;;
+                *) echo '{"color": "red"}' ;;
+                esac
+                """);
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+        run.belt(0, "play", "-i", "hosts", "site.yaml", "-C", "-f", "2", "-b");
+        assertThat(run.err).contains("red ['prod', 'web'] True", "are left out: ghost");
+        assertThat(run.out).contains("web2").doesNotContain("web1");
+
+        run.belt(2, "play", "-i", "hosts", "site.yaml", "-K");
+        assertThat(run.err).contains("belt play has no --ask-become-pass: belt uses sudo");
     }
 }

@@ -31,6 +31,12 @@ final class CommandModules {
                 Optional.empty());
     }
 
+    /// One of belt's own commands, for the operator's machine.
+    static ModulePlan belt(Arguments args) {
+        String line = "belt " + ShellWords.join(words(args));
+        return new ModulePlan.Command("run " + line, withInput(args, line), Optional.empty());
+    }
+
     /// `printf` is part of the shell, so the text is in no process list.
     private static String withInput(Arguments args, String line) {
         String end = args.flag("stdin_add_newline").orElse(true) ? "\n" : "";

@@ -100,13 +100,7 @@ final class FetchModules {
         String dest = args.path("dest");
         boolean there = args.flag("remote_src").orElse(false);
         boolean address = src.contains("://");
-        if (src.endsWith(".zip")) {
-            throw args.task()
-                    .place()
-                    .wrong(
-                            PlaybookProblem.NOT_SUPPORTED,
-                            "unarchive of zip files is not supported by belt: use tar");
-        }
+        requireTar(args.task(), src);
         Optional<String> creates = args.find("creates");
         if (creates.isPresent() && !NodePath.look(creates.get(), probe).is("none")) {
             return new ModulePlan.Skip(creates.get() + " exists");
@@ -166,6 +160,15 @@ final class FetchModules {
                                         extra.isEmpty() ? "" : " --show-transformed-names",
                                         INSIDE);
         return new ModulePlan.Work("unpack " + src + " to " + dest, script, file);
+    }
+
+    static void requireTar(Task task, String src) {
+        if (src.endsWith(".zip")) {
+            throw task.place()
+                    .wrong(
+                            PlaybookProblem.NOT_SUPPORTED,
+                            "unarchive of zip files is not supported by belt: use tar");
+        }
     }
 
     private static String download(String address) {

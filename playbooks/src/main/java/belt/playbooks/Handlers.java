@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /// The handlers of a play.
 ///
@@ -29,11 +30,15 @@ record Handlers(List<List<Task>> lists) {
     /// counts, and in it the first one.
     ///
     /// @param from the task that notifies, for the message
+    /// @param names gives the name of a handler, rendered
     /// @throws belt.core.BeltException.InvalidInput if there is none
-    Set<Task> require(String name, Task from) {
+    Set<Task> require(String name, Task from, Function<Task, String> names) {
         var meant = new LinkedHashSet<Task>();
         lists.reversed().stream()
-                .flatMap(list -> list.stream().filter(each -> each.isNamed(name)).limit(1))
+                .flatMap(list ->
+                        list.stream()
+                                .filter(each -> each.isNamed(name, names.apply(each)))
+                                .limit(1))
                 .findFirst()
                 .ifPresent(meant::add);
         all().stream().filter(each -> each.control().listen().contains(name)).forEach(meant::add);

@@ -6,6 +6,7 @@ import belt.playbooks.TaskEvent.Outcome;
 import belt.playbooks.jinja.JinjaException;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
+import belt.provision.ssh.connect.SshTarget;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -69,9 +70,14 @@ final class HostState {
     /// @param extraVars variables that win over all others
     HostState(NodeConnection connection, Map<String, ? extends @Nullable Object> extraVars) {
         this(connection.target().node(), connection, extraVars);
-        fact("ansible_host", connection.target().host());
-        fact("ansible_user", connection.target().user());
-        fact("ansible_port", (long) connection.target().port());
+        learnLogin(connection.target());
+    }
+
+    /// The operator's ssh_config may lead a login to another address than the recorded one.
+    synchronized void learnLogin(SshTarget target) {
+        fact("ansible_host", target.host());
+        fact("ansible_user", target.user());
+        fact("ansible_port", (long) target.port());
     }
 
     private HostState(
@@ -236,6 +242,15 @@ final class HostState {
     ///
     /// @param more the item of a loop and its like, which win over all others
     Scope scope(Task task, Map<String, @Nullable Object> more) {
+        return scope(task, more, Set.of());
+    }
+
+    /// The same for a machine that the inventory does not have.
+    Scope scopeWithoutInventory(Task task) {
+        return scope(task, Map.of(), Set.of(Source.INVENTORY));
+    }
+
+    private Scope scope(Task task, Map<String, @Nullable Object> more, Set<Source> left) {
         Map<Source, Map<String, @Nullable Object>> own = new EnumMap<>(Source.class);
         for (Source source : Source.values()) {
             own.put(source, new HashMap<>());
@@ -252,7 +267,7 @@ final class HostState {
                 });
         write(require(own, Source.TASK), inherited.vars());
         write(require(own, Source.PARAMS), inherited.includeVars());
-        Map<String, @Nullable Object> all = all(own, Set.of());
+        Map<String, @Nullable Object> all = all(own, left);
         all.putAll(more);
         return new Scope(all, this::read, lookups(task));
     }
@@ -361,6 +376,17 @@ final class HostState {
             };
         } finally {
             depth.set(before);
+        }
+    }
+
+    /// The name of a task or a notification, which may be a template. It stays as written if that cannot be rendered.
+    String named(String name, Task task) {
+        try {
+            return name.contains("{")
+                    ? JinjaTemplate.ofText(name).render(scope(task, Map.of()))
+                    : name;
+        } catch (JinjaException _) {
+            return name;
         }
     }
 }

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// @param delegateTo the node on which it runs instead, as a template
 /// @param noLog whether its output is hidden
 /// @param checkMode whether it only checks, or always acts; empty as the whole run
+/// @param manner what it shows, and how many nodes it takes at once
 record Inherited(
         Path playbookFolder,
         Path folder,
@@ -45,7 +46,8 @@ record Inherited(
         boolean runOnce,
         Optional<String> delegateTo,
         boolean noLog,
-        Optional<Boolean> checkMode) {
+        Optional<Boolean> checkMode,
+        Manner manner) {
     /// The keys that {@link #inside} reads.
     static final Set<String> KEYS =
             Set.of(
@@ -62,21 +64,31 @@ record Inherited(
                     "run_once",
                     "delegate_to",
                     "no_log",
-                    "check_mode");
+                    "check_mode",
+                    "remote_user",
+                    "diff",
+                    "throttle");
 
     private static final Set<String> CONNECTIONS =
             Set.of("", "ssh", "smart", "paramiko", "paramiko_ssh", "local");
 
     /// @param become whether commands run as another account than that of the login
     /// @param user that account, as a template; root if it is empty
-    record Privileges(boolean become, Optional<String> user) {}
+    /// @param login the account that commands run as without `become`, as a template; empty for that of belt's login
+    record Privileges(boolean become, Optional<String> user, Optional<String> login) {}
+
+    /// @param diff whether it shows how files change; empty as the whole run
+    /// @param throttle on how many nodes at once it may run; 0 for no limit of its own
+    record Manner(Optional<Boolean> diff, int throttle) {}
 
     /// @param ignored whether the play goes on when the task fails
     /// @param fatal whether a failure on one node ends the play on all
     record Failures(boolean ignored, boolean fatal) {}
 
     /// The start for a play.
-    static Inherited of(Path folder) {
+    ///
+    /// @param become whether tasks run as root unless they say otherwise
+    static Inherited of(Path folder, boolean become) {
         return new Inherited(
                 folder,
                 folder,
@@ -86,12 +98,13 @@ record Inherited(
                 Map.of(),
                 Map.of(),
                 List.of(),
-                new Privileges(false, Optional.empty()),
+                new Privileges(become, Optional.empty(), Optional.empty()),
                 new Failures(false, false),
                 false,
                 Optional.empty(),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                new Manner(Optional.empty(), 0));
     }
 
     /// Adds the keys of a play, a block, an import, a role or a task.
@@ -114,7 +127,8 @@ record Inherited(
                 joined(environment, environment(of)),
                 new Privileges(
                         Keywords.flag(of, "become", privileges.become()),
-                        Keywords.template(of, "become_user").or(privileges::user)),
+                        Keywords.template(of, "become_user").or(privileges::user),
+                        Keywords.template(of, "remote_user").or(privileges::login)),
                 new Failures(
                         Keywords.flag(of, "ignore_errors", failures.ignored()),
                         Keywords.flag(of, "any_errors_fatal", failures.fatal())),
@@ -124,7 +138,12 @@ record Inherited(
                 Keywords.flag(of, "no_log", noLog),
                 of.get("check_mode") == null
                         ? checkMode
-                        : Optional.of(Keywords.flag(of, "check_mode", false)));
+                        : Optional.of(Keywords.flag(of, "check_mode", false)),
+                new Manner(
+                        of.get("diff") == null
+                                ? manner.diff()
+                                : Optional.of(Keywords.flag(of, "diff", false)),
+                        Keywords.number(of, "throttle", manner.throttle())));
     }
 
     /// Whether `connection` says that the tasks run on the operator's machine.
@@ -225,7 +244,8 @@ record Inherited(
                 runOnce,
                 delegateTo,
                 noLog,
-                checkMode);
+                checkMode,
+                manner);
     }
 
     /// Whether the task is chosen by `--tags` and `--skip-tags`, by Ansible's rules for `always`, `never`, `tagged`,

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Reads Ansible's inventories, as INI or as YAML.
+/// Reads Ansible's inventories, as INI, as YAML, or from a program.
 public final class InventoryFile {
     private final Map<String, Map<String, @Nullable Object>> hosts = new LinkedHashMap<>();
     private final Map<String, Inventory.Group> groups = new LinkedHashMap<>();
@@ -30,11 +30,36 @@ public final class InventoryFile {
         try {
             return parse(file.toString(), Vault.read(file), file.toAbsolutePath().getParent());
         } catch (IOException e) {
-            throw new BeltException.NotFound(
-                    PlaybookProblem.UNREADABLE,
-                    "cannot read the inventory " + file + ": " + FileFailure.reason(e),
-                    e);
+            throw unreadable(file, e);
         }
+    }
+
+    /// The same for a file that may be a program.
+    ///
+    /// @param environment variables for that
+    public static Inventory read(Path file, Map<String, String> environment)
+            throws InterruptedException {
+        try {
+            if (!InventoryProgram.isOne(file)) {
+                return read(file);
+            }
+        } catch (IOException e) {
+            throw unreadable(file, e);
+        }
+        var read = new InventoryFile();
+        new InventoryProgram(file, environment).read(read);
+        return new Inventory(
+                read.hosts,
+                read.groups,
+                read.vars,
+                Optional.ofNullable(file.toAbsolutePath().getParent()));
+    }
+
+    private static BeltException unreadable(Path file, IOException e) {
+        return new BeltException.NotFound(
+                PlaybookProblem.UNREADABLE,
+                "cannot read the inventory " + file + ": " + FileFailure.reason(e),
+                e);
     }
 
     /// @param name the file's name: one that ends with `.yml` or `.yaml` is YAML

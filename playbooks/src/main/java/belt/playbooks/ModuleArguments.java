@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// Parses a task's module arguments: a mapping, a line of `key=value`, or free text.
 final class ModuleArguments {
     private static final List<String> META =
-            List.of("flush_handlers", "end_host", "end_play", "noop");
+            List.of("flush_handlers", "end_host", "end_play", "reset_connection", "noop");
 
     private ModuleArguments() {}
 

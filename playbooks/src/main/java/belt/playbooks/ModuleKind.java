@@ -97,6 +97,7 @@ enum ModuleKind {
             true,
             "cmd",
             "cmd chdir creates removes executable stdin stdin_add_newline:flag"),
+    BELT("belt", true, "cmd|argv", "cmd argv stdin"),
     WAIT_FOR(
             "wait_for",
             false,
@@ -269,6 +270,7 @@ enum ModuleKind {
             case COMMAND,
                     SHELL,
                     SCRIPT,
+                    BELT,
                     GIT,
                     GET_URL,
                     UNARCHIVE,
@@ -298,6 +300,14 @@ enum ModuleKind {
                     INCLUDE_ROLE ->
                     true;
             default -> writesFiles();
+        };
+    }
+
+    /// Whether it works on the node. The wait for a connection logs in by itself.
+    boolean needsLogin() {
+        return switch (this) {
+            case DEBUG, ASSERT, FAIL, PAUSE, SET_FACT, INCLUDE_VARS, WAIT_FOR_CONNECTION -> false;
+            default -> true;
         };
     }
 

@@ -4,11 +4,13 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.FileFailure;
 import belt.core.RandomId;
+import belt.core.ShellWords;
 import belt.core.StopRequest;
 import belt.playbooks.TaskEvent.Outcome;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
 import belt.provision.ssh.ExecResult;
+import belt.provision.ssh.RemoteCommand;
 import belt.provision.step.Step;
 import belt.provision.system.PackageManager;
 import java.io.IOException;
@@ -25,12 +27,22 @@ import org.jspecify.annotations.Nullable;
 /// Runs a module on a node: looks at its state, plans, and carries the plan out unless it only checks.
 ///
 /// @param node where
+/// @param operator the operator's machine
 /// @param actor as whom
 /// @param check whether only to report what would be done
 /// @param limit for commands
 record ModuleRunner(
-        NodeConnection node, Actor actor, boolean check, Duration limit, StopRequest stop) {
+        NodeConnection node,
+        NodeConnection operator,
+        Actor actor,
+        boolean check,
+        Duration limit,
+        StopRequest stop) {
     private static final Duration POLL = Duration.ofMillis(200);
+
+    /// A machine of the provider `local` is a namespace: a restart from inside ends it, and nothing starts it again.
+    private static final String IS_LOCAL_MACHINE =
+            "tr '\\0' '\\n' </proc/1/environ | grep -qx container=belt && echo y";
 
     TaskResult run(Arguments given, Scope scope) throws InterruptedException {
         Arguments args = new AccountPaths(node, actor).fit(given);
@@ -142,6 +154,7 @@ record ModuleRunner(
             case INCLUDE_VARS -> new IncludeVars(args, searched).plan();
             case WAIT_FOR_CONNECTION -> ControlModules.connection(args);
             case COMMAND, SHELL, RAW -> CommandModules.command(args, probe);
+            case BELT -> CommandModules.belt(args);
             case SCRIPT -> CommandModules.script(args, probe, searched);
             case GIT -> FetchModules.git(args);
             case GET_URL -> FetchModules.getUrl(args);
@@ -324,7 +337,17 @@ record ModuleRunner(
     private TaskResult reboot(ModulePlan.Reboot reboot) throws InterruptedException {
         if (!check) {
             pause(reboot.notice());
-            node.reboot(reboot.limit(), stop);
+            if (node instanceof SshNode && probe().look(IS_LOCAL_MACHINE).equals("y")) {
+                String restart = "belt restart -y " + ShellWords.quote(node.target().node());
+                ExecResult done = operator.run(RemoteCommand.of(restart).within(reboot.limit()));
+                if (!done.ok()) {
+                    return TaskResult.failed(failure("run " + restart, done));
+                }
+                node.close();
+                node.await(reboot.limit(), stop);
+            } else {
+                node.reboot(reboot.limit(), stop);
+            }
             pause(reboot.delay());
             ExecResult test = node.run(actor.look(reboot.test()));
             if (!test.ok()) {

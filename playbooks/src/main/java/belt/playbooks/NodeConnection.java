@@ -13,6 +13,12 @@ interface NodeConnection {
     /// The address and the login account.
     SshTarget target();
 
+    /// Logs in, unless that is done. A failure here is one of the node, not of a task.
+    default void open() throws InterruptedException {}
+
+    /// Ends the login; the next command gets a new one.
+    default void close() {}
+
     AnsibleFacts facts() throws InterruptedException;
 
     /// Runs a command to its end. A non-zero exit code is a result, not an exception.

@@ -2,6 +2,7 @@ package belt.playbooks;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Modules of Ansible that belt does not have, with what does their work in belt.
 final class OtherModules {
@@ -25,7 +26,38 @@ final class OtherModules {
                     Map.entry("docker_container", "use command: docker run, or a service of belt"),
                     Map.entry("pip", "use command: pip install"));
 
+    /// Those for which there is no advice.
+    private static final Set<String> OTHERS =
+            Set.of(
+                    "rpm_key",
+                    "seboolean",
+                    "selinux",
+                    "sefcontext",
+                    "seport",
+                    "firewalld",
+                    "rhsm_repository",
+                    "redhat_subscription",
+                    "dnf5",
+                    "zypper_repository",
+                    "homebrew",
+                    "homebrew_cask",
+                    "pkgng",
+                    "portage",
+                    "openbsd_pkg",
+                    "snap",
+                    "debconf",
+                    "dpkg_selections",
+                    "locale_gen",
+                    "alternatives",
+                    "sysvinit");
+
     private OtherModules() {}
+
+    /// Whether Ansible has a module of this name, and belt does not.
+    static boolean isKnown(String name) {
+        String word = name.substring(name.lastIndexOf('.') + 1);
+        return INSTEAD.containsKey(word) || OTHERS.contains(word) || word.startsWith("win_");
+    }
 
     /// @param name as the task has it, maybe with its collection
     static Optional<String> instead(String name) {

@@ -49,15 +49,32 @@ final class PlayExecutor {
                                 play.local()
                                         ? host.operatorsMachine(play.folder())
                                         : host.connection();
+                        node.open();
+                        host.learnLogin(host.connection().target());
                         host.learn(node.facts(), node);
                     });
+            if (!play.tasks().isEmpty()
+                    && play.tasks().stream()
+                            .allMatch(task -> task.inherited().failures().fatal())) {
+                end("the gathering of facts", batch);
+            }
         }
         for (VarsFile file : play.varsFiles()) {
             each(batch, host -> host.learnFile(file.read(host)));
         }
+        List<Task> refused =
+                play.tasks().stream()
+                        .filter(task -> isChosen(task) && OtherSystems.refusal(task).isPresent())
+                        .toList();
+        if (!refused.isEmpty()) {
+            each(batch, host -> refused.forEach(task -> OtherSystems.requireLeftOut(task, host)));
+        }
         for (List<Entry> section : play.sections()) {
             run(section, batch);
             flushHandlers(batch);
+        }
+        if (play.forceHandlers()) {
+            evenIfFailed(batch, () -> flushHandlers(batch));
         }
     }
 
@@ -93,12 +110,18 @@ final class PlayExecutor {
 
     private void onNodes(Task task, List<HostState> hosts) throws InterruptedException {
         boolean once = task.inherited().runOnce() || task.module() == ModuleKind.PAUSE;
+        int throttle = task.inherited().manner().throttle();
         each(
                 once ? hosts.subList(0, 1) : hosts,
+                throttle == 0 ? options.parallel() : Math.min(throttle, options.parallel()),
                 host -> {
                     if (tasks.run(task, host, once ? hosts : List.of(host))) {
                         for (String name : task.control().notifies()) {
-                            host.notify(handlers.require(name, task));
+                            host.notify(
+                                    handlers.require(
+                                            host.named(name, task),
+                                            task,
+                                            handler -> host.named(handler.name(), handler)));
                         }
                     }
                 });
@@ -108,9 +131,7 @@ final class PlayExecutor {
     /// With `any_errors_fatal`, `run_once` or more failures than `max_fail_percentage` allows, a failure that nothing
     /// rescues counts for all nodes.
     private void endIfTooManyFailed(Task task, List<HostState> hosts) {
-        Optional<HostState> failed =
-                hosts.stream().filter(h -> h.failure().isPresent()).findFirst();
-        if (failed.isEmpty() || rescuable > 0) {
+        if (rescuable > 0) {
             return;
         }
         long lost = batch.stream().filter(host -> host.failure().isPresent()).count();
@@ -119,17 +140,24 @@ final class PlayExecutor {
                         || task.inherited().runOnce()
                         || play.batches().tooManyFailed(lost, batch.size());
         if (all) {
-            for (HostState host : hosts) {
-                if (host.alive()) {
-                    host.fail(
-                            new BeltException.OperationFailed(
-                                    PlaybookProblem.ENDED,
-                                    host.node()
-                                            + ": the play ended at task '"
-                                            + task.name()
-                                            + "', which failed on "
-                                            + failed.get().node()));
-                }
+            end("task '" + task.name() + "'", hosts);
+        }
+    }
+
+    /// Fails all of these nodes if one of them has failed.
+    private static void end(String where, List<HostState> hosts) {
+        Optional<HostState> failed =
+                hosts.stream().filter(host -> host.failure().isPresent()).findFirst();
+        for (HostState host : hosts) {
+            if (failed.isPresent() && host.alive()) {
+                host.fail(
+                        new BeltException.OperationFailed(
+                                PlaybookProblem.ENDED,
+                                host.node()
+                                        + ": the play ended at "
+                                        + where
+                                        + ", which failed on "
+                                        + failed.get().node()));
             }
         }
     }
@@ -144,9 +172,19 @@ final class PlayExecutor {
             failed.forEach(HostState::recover);
             run(block.rescue(), failed);
         }
-        if (block.always().isEmpty()) {
-            return;
+        if (!block.always().isEmpty()) {
+            evenIfFailed(hosts, () -> run(block.always(), hosts));
         }
+    }
+
+    /// A part of the play.
+    @FunctionalInterface
+    private interface Part {
+        void run() throws InterruptedException;
+    }
+
+    /// Lets nodes that have failed take part; afterwards they have failed as before.
+    private static void evenIfFailed(List<HostState> hosts, Part part) throws InterruptedException {
         Map<HostState, BeltException> before = new LinkedHashMap<>();
         for (HostState host : hosts) {
             if (mayGoOn(host)) {
@@ -154,7 +192,7 @@ final class PlayExecutor {
                 host.recover();
             }
         }
-        run(block.always(), hosts);
+        part.run();
         before.forEach((host, problem) -> {
             if (host.failure().isEmpty()) {
                 host.fail(problem);
@@ -164,9 +202,14 @@ final class PlayExecutor {
 
     /// A node that cannot be reached is not rescued.
     private static boolean mayGoOn(HostState host) {
-        return host.failure()
-                .filter(why -> !(why instanceof BeltException.Unreachable))
-                .isPresent();
+        return host.failure().filter(why -> !isLost(why)).isPresent();
+    }
+
+    /// Whether there is no connection, or the login was refused. Failures of modules are results, not these.
+    private static boolean isLost(BeltException why) {
+        return why instanceof BeltException.Unreachable
+                || why instanceof BeltException.Refused
+                || why instanceof BeltException.MissingCredentials;
     }
 
     private void meta(Task task, List<HostState> hosts) throws InterruptedException {
@@ -184,6 +227,7 @@ final class PlayExecutor {
         List<HostState> inOrder = hosts.stream().filter(meant::contains).toList();
         switch (String.valueOf(task.arguments().get(ModuleKind.FREE_TEXT))) {
             case "flush_handlers" -> flushHandlers(inOrder);
+            case "reset_connection" -> inOrder.forEach(host -> host.connection().close());
             case "end_host" -> inOrder.forEach(HostState::end);
             case "end_play" -> {
                 if (!inOrder.isEmpty()) {
@@ -313,6 +357,11 @@ final class PlayExecutor {
     }
 
     private void each(Collection<HostState> hosts, Work work) throws InterruptedException {
+        each(hosts, options.parallel(), work);
+    }
+
+    private void each(Collection<HostState> hosts, int parallel, Work work)
+            throws InterruptedException {
         List<HostState> alive = hosts.stream().filter(HostState::alive).toList();
         Vault vault = Vault.current(); // other threads do not have it by themselves
         List<Fanout.Job<Boolean>> jobs =
@@ -328,10 +377,13 @@ final class PlayExecutor {
                                             });
                                         }))
                         .toList();
-        List<Outcome<Boolean>> outcomes = new Fanout(options.parallel()).run(jobs);
+        List<Outcome<Boolean>> outcomes = new Fanout(parallel).run(jobs);
         for (int i = 0; i < outcomes.size(); i++) {
             if (outcomes.get(i) instanceof Outcome.Failed(var _, BeltException problem)) {
                 alive.get(i).fail(problem);
+                if (isLost(problem)) {
+                    tasks.tellLost(alive.get(i), problem);
+                }
             }
         }
     }

@@ -63,7 +63,7 @@ public final class PlayRunner {
         }
     }
 
-    /// Logs in to a node again after its restart.
+    /// Logs in to a node when a task first needs it, and after its restart.
     @FunctionalInterface
     public interface Login {
         SshSession connect(SshTarget target) throws InterruptedException;
@@ -89,25 +89,30 @@ public final class PlayRunner {
 
     /// Plays that name `localhost` run on the operator's machine, once for all runs of this object.
     ///
-    /// @param sessions the chosen nodes, by name, in the order to report them
+    /// @param chosen the nodes of the plays, in the order to report them
+    /// @param others those to which tasks may only be delegated
     /// @param onEvent receives every task's event on every node, from many threads
     /// @return one recap per node, in their order, then that of `localhost` if a play named it
     /// @throws InterruptedException if a stop was requested: no node is in the middle of a step
     public List<Recap> run(
             Playbook playbook,
-            Map<String, SshSession> sessions,
+            List<SshTarget> chosen,
+            List<SshTarget> others,
             Options options,
             Consumer<TaskEvent> onEvent)
             throws InterruptedException {
-        List<SshNode> nodes =
-                sessions.values().stream()
-                        .map(session -> new SshNode(session, stepRunner, login))
-                        .toList();
+        List<SshNode> nodes = nodes(chosen);
+        List<SshNode> delegates = nodes(others);
         try {
-            return run(playbook, nodes, options, onEvent, operator);
+            return run(playbook, nodes, delegates, options, onEvent, operator);
         } finally {
-            nodes.forEach(SshNode::closeOwn);
+            nodes.forEach(SshNode::close);
+            delegates.forEach(SshNode::close);
         }
+    }
+
+    private List<SshNode> nodes(List<SshTarget> targets) {
+        return targets.stream().map(target -> new SshNode(target, stepRunner, login)).toList();
     }
 
     static List<Recap> run(
@@ -116,12 +121,13 @@ public final class PlayRunner {
             Options options,
             Consumer<TaskEvent> onEvent)
             throws InterruptedException {
-        return run(playbook, nodes, options, onEvent, new AtomicReference<>());
+        return run(playbook, nodes, List.of(), options, onEvent, new AtomicReference<>());
     }
 
     private static List<Recap> run(
             Playbook playbook,
             List<? extends NodeConnection> nodes,
+            List<? extends NodeConnection> delegates,
             Options options,
             Consumer<TaskEvent> onEvent,
             AtomicReference<@Nullable HostState> operator)
@@ -158,8 +164,12 @@ public final class PlayRunner {
                 hosts.values().forEach(host -> host.fail(ended(host)));
             }
         }
+        Map<String, NodeConnection> reachable = new LinkedHashMap<>();
+        delegates.forEach(node -> reachable.put(node.target().node(), node));
+        hosts.forEach((name, host) -> reachable.put(name, host.connection()));
+        var delegation = new Delegation(reachable, all);
         for (Playbook.Play play : playbook.plays()) {
-            if (!run(play, hosts, all, inventory, options, onEvent)) {
+            if (!run(play, hosts, delegation, inventory, options, onEvent)) {
                 break;
             }
         }
@@ -172,16 +182,17 @@ public final class PlayRunner {
     }
 
     /// @param hosts the chosen nodes
-    /// @param all those of the inventory, whose variables the tasks may read
+    /// @param delegation has those of the inventory, whose variables the tasks may read
     /// @return false if a whole batch failed: then nothing that follows runs
     private static boolean run(
             Playbook.Play play,
             Map<String, HostState> hosts,
-            Map<String, HostState> all,
+            Delegation delegation,
             Inventory inventory,
             Options options,
             Consumer<TaskEvent> onEvent)
             throws InterruptedException {
+        Map<String, HostState> all = delegation.hosts();
         Stream<String> here = play.hosts().namesOperator() ? Stream.of(OPERATOR) : Stream.empty();
         List<HostState> named =
                 Stream.concat(here, play.hosts().matching(inventory).stream())
@@ -204,7 +215,7 @@ public final class PlayRunner {
             magic.put("group_names", inventory.groupsOf(host.node()).stream().sorted().toList());
             host.begin(play, folderVars.of(host.node(), inventory), magic, options.environment());
         }
-        var tasks = new TaskRunner(play, new Delegation(hosts), options, onEvent);
+        var tasks = new TaskRunner(play, delegation, options, onEvent);
         for (List<HostState> batch : play.batches().of(matching)) {
             new PlayExecutor(play, batch, tasks, options).run();
             if (batch.stream().allMatch(host -> host.failure().isPresent())) {

@@ -21,6 +21,14 @@ public record Playbook(Path folder, List<Play> plays) {
         plays = List.copyOf(plays);
     }
 
+    /// What holds for plays that do not say otherwise.
+    ///
+    /// @param become whether tasks run as root
+    /// @param forceHandlers whether handlers also run on nodes that have failed
+    public record Defaults(boolean become, boolean forceHandlers) {
+        static final Defaults NONE = new Defaults(false, false);
+    }
+
     /// One play.
     ///
     /// @param name as the author named it, or its hosts
@@ -32,6 +40,7 @@ public record Playbook(Path folder, List<Play> plays) {
     /// @param varsFiles the others, whose names depend on the node, and those behind them
     /// @param sections `pre_tasks`, then roles and `tasks`, then `post_tasks`; notified handlers run after each
     /// @param handlers those of roles first
+    /// @param forceHandlers whether they also run on nodes that have failed
     /// @param roles all roles that it names, whose variables all of its tasks see
     /// @param batches how many nodes at once, and how many of them may fail
     record Play(
@@ -44,6 +53,7 @@ public record Playbook(Path folder, List<Play> plays) {
             List<VarsFile> varsFiles,
             List<List<Entry>> sections,
             Handlers handlers,
+            boolean forceHandlers,
             List<Role> roles,
             Batches batches) {
         Play {
@@ -64,6 +74,7 @@ public record Playbook(Path folder, List<Play> plays) {
                     varsFiles,
                     others,
                     handlers,
+                    forceHandlers,
                     roles,
                     batches);
         }
@@ -79,9 +90,18 @@ public record Playbook(Path folder, List<Play> plays) {
     /// @throws BeltException.NotFound if there is no such file
     /// @throws BeltException.InvalidInput with line and column of what is wrong or not supported
     public static Playbook read(Path file) {
+        return read(file, Defaults.NONE);
+    }
+
+    /// The same with what the command line says for all plays.
+    public static Playbook read(Path file, Defaults defaults) {
         try {
             Path folder = file.toAbsolutePath().getParent();
-            return parse(file.toString(), Vault.read(file), folder == null ? Path.of("/") : folder);
+            return parse(
+                    file.toString(),
+                    Vault.read(file),
+                    folder == null ? Path.of("/") : folder,
+                    defaults);
         } catch (IOException e) {
             throw new BeltException.NotFound(
                     PlaybookProblem.UNREADABLE,
@@ -95,11 +115,15 @@ public record Playbook(Path folder, List<Play> plays) {
     /// @param name the file's name, for messages
     /// @throws belt.core.BeltException.InvalidInput with all its mistakes
     public static Playbook parse(String name, String text, Path folder) {
+        return parse(name, text, folder, Defaults.NONE);
+    }
+
+    private static Playbook parse(String name, String text, Path folder, Defaults defaults) {
         var mistakes = new Mistakes();
         var plays = new ArrayList<Play>();
         mistakes.in(() ->
                 plays.addAll(
-                        new PlaybookParser(folder, mistakes)
+                        new PlaybookParser(folder, mistakes, defaults)
                                 .plays(AnsibleYaml.read(name, text, mistakes))));
         mistakes.check();
         return new Playbook(folder, plays);
@@ -163,6 +187,15 @@ public record Playbook(Path folder, List<Play> plays) {
         return play.hosts().namesOperator() && !nodes.contains(PlayRunner.OPERATOR)
                 ? Inherited.joined(List.of(PlayRunner.OPERATOR), nodes)
                 : nodes;
+    }
+
+    /// What belt does not support in the tasks that are only for some systems, one line each.
+    public List<String> forOtherSystems() {
+        return plays.stream()
+                .flatMap(play -> play.tasks().stream())
+                .flatMap(task -> OtherSystems.refusal(task).stream())
+                .distinct()
+                .toList();
     }
 
     /// Whether all plays are for the operator's machine alone.

@@ -24,16 +24,12 @@ final class PlaybookParser {
     /// Valid in Ansible but not supported, so that the message can say more than "unknown".
     private static final Set<String> OTHER_PLAY_KEYS =
             Set.of(
-                    "remote_user",
                     "port",
                     "module_defaults",
                     "vars_prompt",
-                    "force_handlers",
                     "fact_path",
                     "order",
-                    "throttle",
                     "timeout",
-                    "diff",
                     "debugger",
                     "ignore_unreachable",
                     "become_flags",
@@ -41,15 +37,17 @@ final class PlaybookParser {
 
     private final Path folder;
     private final Mistakes mistakes;
+    private final Playbook.Defaults defaults;
     private final int depth;
 
     /// @param folder where the files that it names are searched
     /// @param mistakes receives those of single plays and tasks
-    PlaybookParser(Path folder, Mistakes mistakes) {
-        this(folder, mistakes, 0);
+    PlaybookParser(Path folder, Mistakes mistakes, Playbook.Defaults defaults) {
+        this(folder, mistakes, defaults, 0);
     }
 
-    private PlaybookParser(Path folder, Mistakes mistakes, int depth) {
+    private PlaybookParser(Path folder, Mistakes mistakes, Playbook.Defaults defaults, int depth) {
+        this.defaults = defaults;
         this.folder = folder;
         this.mistakes = mistakes;
         this.depth = depth;
@@ -71,6 +69,7 @@ final class PlaybookParser {
                         "collections", // modules are known by their short names anyway
                         "gather_facts",
                         "gather_subset",
+                        "force_handlers",
                         "gather_timeout",
                         "serial",
                         "max_fail_percentage",
@@ -111,7 +110,7 @@ final class PlaybookParser {
             throw play.placeOf(key).wrong(PlaybookProblem.FORM, file + " imports itself");
         }
         Path beside = file.getParent();
-        return new PlaybookParser(beside == null ? folder : beside, mistakes, depth + 1)
+        return new PlaybookParser(beside == null ? folder : beside, mistakes, defaults, depth + 1)
                 .plays(TaskListParser.yaml(file, play.placeOf(key), mistakes));
     }
 
@@ -160,6 +159,7 @@ final class PlaybookParser {
                 files.subList(known, files.size()),
                 sections,
                 handlers,
+                Keywords.flag(play, "force_handlers", defaults.forceHandlers()),
                 lists.roles().roles(),
                 batches(play));
     }
@@ -177,7 +177,7 @@ final class PlaybookParser {
 
     /// What the play's keywords mean for its tasks; where they are wrong, the tasks are read without them.
     private Inherited keywords(Mapping play) {
-        Inherited outside = Inherited.of(folder);
+        Inherited outside = Inherited.of(folder, defaults.become());
         var inside = new AtomicReference<>(outside);
         mistakes.in(() -> inside.set(outside.inside(withoutVars(play))));
         return inside.get();
@@ -222,12 +222,16 @@ final class PlaybookParser {
     private void requireHandlers(List<Task> tasks, Handlers handlers) {
         boolean moreLater =
                 tasks.stream().anyMatch(task -> task.module() == ModuleKind.INCLUDE_ROLE);
-        if (moreLater) {
-            return; // an included role brings its handlers when it runs; they are looked for then
+        if (moreLater
+                || handlers.all().stream().anyMatch(handler -> handler.name().contains("{{"))) {
+            return; // an included role brings its handlers when it runs, and templates are rendered
+            // then
         }
         for (Task task : tasks) {
             for (String name : task.control().notifies()) {
-                mistakes.in(() -> handlers.require(name, task));
+                if (!name.contains("{{")) {
+                    mistakes.in(() -> handlers.require(name, task, Task::name));
+                }
             }
         }
     }

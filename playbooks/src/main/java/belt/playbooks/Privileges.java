@@ -1,5 +1,6 @@
 package belt.playbooks;
 
+import belt.core.BeltException;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
 import java.util.LinkedHashMap;
@@ -10,17 +11,36 @@ import java.util.Optional;
 final class Privileges {
     private Privileges() {}
 
-    static Actor actor(Task task, HostState host, NodeConnection node, Scope scope) {
+    /// @param variables of the node where it runs; as in Ansible, they win over the task's keys
+    static Actor actor(
+            Task task, HostState host, NodeConnection node, Scope scope, Scope variables) {
+        ModuleKind module = task.module();
+        if (module == ModuleKind.BELT) {
+            return new Actor(false, Optional.empty(), environment(task, host, scope));
+        }
         Inherited.Privileges wanted = task.inherited().privileges();
         String login = node.target().user();
-        Optional<String> user =
-                wanted.become()
-                        ? wanted.user()
-                                .map(text -> String.valueOf(host.fill(text, scope)))
-                                .filter(name -> !name.equals("root"))
-                        : Optional.empty();
-        ModuleKind module = task.module();
-        boolean root = wanted.become() || node.target().isRoot();
+        boolean become =
+                variables.has("ansible_become")
+                        ? JinjaTemplate.truth(
+                                JinjaTemplate.evaluate("ansible_become | bool", variables))
+                        : wanted.become();
+        Optional<String> account;
+        if (become && variables.has("ansible_become_user")) {
+            account =
+                    Optional.of(
+                            String.valueOf(
+                                    JinjaTemplate.evaluate("ansible_become_user", variables)));
+        } else {
+            // the login is belt's own: remote_user is reached from there
+            account =
+                    (become
+                                    ? wanted.user()
+                                    : wanted.login().filter(_ -> !(node instanceof LocalNode)))
+                            .map(text -> String.valueOf(host.fill(text, scope)));
+        }
+        Optional<String> user = account.filter(name -> !name.equals("root"));
+        boolean root = become || account.isPresent() || node.target().isRoot();
         if (!root && !module.harmless() && !(node instanceof LocalNode)) {
             throw task.place()
                     .wrong(
@@ -28,13 +48,7 @@ final class Privileges {
                             module.word() + " changes the system: the task needs become: yes");
         }
         if (user.isPresent() && !module.harmless()) {
-            throw task.place()
-                    .wrong(
-                            PlaybookProblem.NOT_SUPPORTED,
-                            module.word()
-                                    + " as "
-                                    + user.get()
-                                    + " is not supported by belt: it changes the system, run it as root");
+            throw needsRoot(task, user.get());
         }
         Map<String, String> environment = environment(task, host, scope);
         return user.filter(name -> name.equals(login)).isPresent()
@@ -60,5 +74,15 @@ final class Privileges {
             });
         }
         return environment;
+    }
+
+    static BeltException needsRoot(Task task, String user) {
+        return task.place()
+                .wrong(
+                        PlaybookProblem.NOT_SUPPORTED,
+                        task.module().word()
+                                + " as "
+                                + user
+                                + " is not supported by belt: it changes the system, run it as root");
     }
 }

@@ -17,8 +17,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/// A node over SSH. After a restart it has another session, which it closes itself.
+/// A node over SSH. It logs in when it is first needed, and again after a restart.
 final class SshNode implements NodeConnection {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -31,24 +32,59 @@ final class SshNode implements NodeConnection {
 
     private static final Duration SCRIPTS = Duration.ofMinutes(5);
 
-    /// One as the login account and one as root; the lock of this map is held while one is opened.
+    /// One as the login account and one as root; the lock of this map is held while one is opened, and during a login.
     private final Map<Boolean, NodeShell> shells = new HashMap<>();
 
-    private final SshSession given;
+    private final SshTarget given;
     private final StepRunner stepRunner;
     private final PlayRunner.Login login;
-    private volatile SshSession session;
+    private volatile @Nullable SshSession session;
 
-    SshNode(SshSession session, StepRunner stepRunner, PlayRunner.Login login) {
-        this.given = session;
-        this.session = session;
+    /// Why the login failed: the tasks that others delegate to it do not each wait for that again.
+    private @Nullable BeltException lost;
+
+    SshNode(SshTarget target, StepRunner stepRunner, PlayRunner.Login login) {
+        this.given = target;
         this.stepRunner = stepRunner;
         this.login = login;
     }
 
     @Override
     public SshTarget target() {
-        return session.target();
+        SshSession open = session;
+        return open == null ? given : open.target();
+    }
+
+    @Override
+    public void open() throws InterruptedException {
+        session();
+    }
+
+    private SshSession session() throws InterruptedException {
+        synchronized (shells) {
+            SshSession open = session;
+            if (open != null) {
+                return open;
+            }
+            if (lost != null) {
+                throw lost;
+            }
+            try {
+                open = login.connect(given);
+            } catch (BeltException e) {
+                lost = e;
+                throw e;
+            }
+            session = open;
+            return open;
+        }
+    }
+
+    private void replace(SshSession next) {
+        synchronized (shells) {
+            close();
+            session = next;
+        }
     }
 
     @Override
@@ -65,7 +101,7 @@ final class SshNode implements NodeConnection {
 
     @Override
     public ExecResult run(RemoteCommand command) throws InterruptedException {
-        return session.run(command);
+        return session().run(command);
     }
 
     @Override
@@ -75,7 +111,7 @@ final class SshNode implements NodeConnection {
                         .run(List.of(command.script()), command.timeout())
                         .orElse(null);
         return result == null
-                ? session.run(command)
+                ? session().run(command)
                 : new ExecResult(
                         result.exitCode(),
                         null,
@@ -88,7 +124,7 @@ final class SshNode implements NodeConnection {
         synchronized (shells) {
             NodeShell open = shells.get(asRoot);
             if (open == null || open.hasEnded()) {
-                open = NodeShell.open(session, asRoot);
+                open = NodeShell.open(session(), asRoot);
                 shells.put(asRoot, open);
             }
             return open;
@@ -121,7 +157,8 @@ final class SshNode implements NodeConnection {
     }
 
     private void carryOut(Step step, StopRequest stop) throws InterruptedException {
-        stepRunner.run(session, new Plan(target().node(), List.of(step), List.of()), _ -> {}, stop);
+        stepRunner.run(
+                session(), new Plan(target().node(), List.of(step), List.of()), _ -> {}, stop);
     }
 
     /// Lets the step runner report a failure that has happened: it finds out more, for example that a disk is full.
@@ -155,7 +192,7 @@ final class SshNode implements NodeConnection {
 
     private boolean answers() throws InterruptedException {
         try {
-            return session.run(RemoteCommand.of("true")).ok();
+            return session != null && session().run(RemoteCommand.of("true")).ok();
         } catch (BeltException.Unreachable _) {
             return false;
         }
@@ -163,9 +200,8 @@ final class SshNode implements NodeConnection {
 
     private boolean connects() throws InterruptedException {
         try {
-            SshSession next = login.connect(target());
-            closeOwn();
-            session = next;
+            SshSession next = login.connect(given);
+            replace(next);
             return answers();
         } catch (BeltException.Unreachable | BeltException.Refused _) {
             return false; // sshd refuses logins while the host starts or stops
@@ -174,9 +210,9 @@ final class SshNode implements NodeConnection {
 
     @Override
     public void reboot(Duration limit, StopRequest stop) throws InterruptedException {
-        String before = session.run(BOOT).stdout();
+        String before = session().run(BOOT).stdout();
         try {
-            session.run(RemoteCommand.of("systemctl reboot 2>/dev/null || reboot").root());
+            session().run(RemoteCommand.of("systemctl reboot 2>/dev/null || reboot").root());
         } catch (BeltException.Unreachable _) {
             // it went down before it could answer
         }
@@ -197,27 +233,29 @@ final class SshNode implements NodeConnection {
 
     private boolean isBack(String before) throws InterruptedException {
         try {
-            SshSession next = login.connect(target());
+            SshSession next = login.connect(given);
             if (next.run(BOOT).stdout().equals(before)) {
                 next.close();
                 return false;
             }
-            closeOwn();
-            session = next;
+            replace(next);
             return true;
         } catch (BeltException.Unreachable | BeltException.Refused _) {
             return false; // sshd refuses logins while the host starts or stops
         }
     }
 
-    /// Closes its shells, and the session that it opened itself, if any.
-    void closeOwn() {
+    @Override
+    public void close() {
         synchronized (shells) {
             shells.values().forEach(NodeShell::close);
             shells.clear();
-        }
-        if (session != given) {
-            session.close();
+            SshSession open = session;
+            session = null;
+            lost = null;
+            if (open != null) {
+                open.close();
+            }
         }
     }
 }

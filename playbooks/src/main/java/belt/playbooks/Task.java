@@ -87,13 +87,14 @@ record Task(
         return control.async().filter(Async::detached).isPresent();
     }
 
-    /// `role : name`, by which a handler of a role may be notified, too.
-    private Optional<String> roleAndName() {
-        return inherited.role().map(role -> role.name() + " : " + name);
-    }
-
-    /// Whether a notification names this handler.
-    boolean isNamed(String notified) {
-        return name.equals(notified) || roleAndName().filter(notified::equals).isPresent();
+    /// Whether a notification names this handler, alone or as `role : name`.
+    ///
+    /// @param own its name, rendered
+    boolean isNamed(String notified, String own) {
+        return own.equals(notified)
+                || inherited
+                        .role()
+                        .filter(role -> notified.equals(role.name() + " : " + own))
+                        .isPresent();
     }
 }

@@ -71,7 +71,9 @@ final class TaskListParser {
                         .findFirst();
         return imports.isPresent()
                 ? imported(task, imports.get(), around)
-                : List.of(TaskParser.parse(task, around));
+                : List.of(
+                        OtherSystems.find(task, around)
+                                .orElseGet(() -> TaskParser.parse(task, around)));
     }
 
     private Entry.Block block(Mapping block, Inherited around) {

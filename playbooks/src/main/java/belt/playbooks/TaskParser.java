@@ -57,11 +57,8 @@ final class TaskParser {
     static final Set<String> OTHER_KEYS =
             Set.of(
                     "delegate_facts",
-                    "remote_user",
                     "port",
-                    "throttle",
                     "timeout",
-                    "diff",
                     "ignore_unreachable",
                     "module_defaults",
                     "become_flags",
@@ -133,7 +130,9 @@ final class TaskParser {
                         around.inside(task),
                         around,
                         task.place());
-        new Arguments(parsed, literals(parsed.arguments()), false).check();
+        var literals = new Arguments(parsed, literals(parsed.arguments()), false);
+        literals.check();
+        EarlyChecks.check(parsed, literals);
         return parsed;
     }
 

@@ -86,7 +86,25 @@ final class TaskRunner {
         List<String> lines =
                 hidden && !done.lines().isEmpty() ? List.of("hidden by no_log") : done.lines();
         onEvent.accept(
-                new TaskEvent(play.name(), task.name(), host.node(), label, done.outcome(), lines));
+                new TaskEvent(
+                        play.name(),
+                        hidden ? task.name() : host.named(task.name(), task),
+                        host.node(),
+                        label,
+                        done.outcome(),
+                        lines));
+    }
+
+    /// Tells that a node drops out because there is no login to it.
+    void tellLost(HostState host, BeltException why) {
+        onEvent.accept(
+                new TaskEvent(
+                        play.name(),
+                        "connection",
+                        host.node(),
+                        "",
+                        Outcome.FAILED,
+                        List.of(String.valueOf(why.getMessage()))));
     }
 
     private static void keepFacts(Task task, TaskResult done, List<HostState> told) {
@@ -189,11 +207,17 @@ final class TaskRunner {
     private TaskResult module(Task task, HostState host, Scope scope) throws InterruptedException {
         Map<String, @Nullable Object> values = TaskArguments.of(task, host, scope);
         NodeConnection node = delegation.node(task, host, scope);
-        Actor actor = Privileges.actor(task, host, node, scope);
+        if (task.module().needsLogin()) {
+            node.open();
+        }
+        Actor actor =
+                Privileges.actor(
+                        task, host, node, scope, delegation.variables(task, host, node, scope));
         LocalNode here = node instanceof LocalNode local ? local.as(actor) : null;
         var runner =
                 new ModuleRunner(
                         here == null ? node : here,
+                        host.operatorsMachine(task.inherited().playbookFolder()),
                         actor,
                         checks(task),
                         task.control().async().map(Task.Async::limit).orElse(COMMAND_LIMIT),
@@ -203,7 +227,7 @@ final class TaskRunner {
                     new Arguments(
                             task,
                             values,
-                            options.diff(),
+                            task.inherited().manner().diff().orElse(options.diff()),
                             Optional.ofNullable(here).map(LocalNode::folder),
                             Arguments.ROOT);
             arguments.check();

@@ -563,7 +563,8 @@ class ModulesTest {
         long began = System.nanoTime();
         assertThat(once("pause: {seconds: 1}")).isEmpty();
         assertThat(System.nanoTime() - began).isGreaterThan(2_000_000_000L);
-        assertThat(failure("pause:")).contains("waits for a key, which is not supported by belt");
+        assertThat(failure("{pause: {}, when: true}"))
+                .contains("waits for a key, which is not supported by belt");
     }
 
     // commands

@@ -54,12 +54,7 @@ class PlayRunnerIT {
             """;
 
     @TempDir Path folder;
-    private final PlayRunner runner =
-            new PlayRunner(
-                    new StepRunner(BundleCarrier.upload()),
-                    _ -> {
-                        throw new AssertionError("nothing restarts");
-                    });
+    private PlayRunner runner;
     private final ConcurrentLinkedQueue<TaskEvent> events = new ConcurrentLinkedQueue<>();
 
     private List<Recap> run(Playbook playbook, Map<String, SshSession> sessions, boolean check)
@@ -67,7 +62,8 @@ class PlayRunnerIT {
         events.clear();
         return runner.run(
                 playbook,
-                sessions,
+                sessions.values().stream().map(SshSession::target).toList(),
+                List.of(),
                 new Options(check, Map.of(), 4, StopRequest.NEVER),
                 events::add);
     }
@@ -88,6 +84,8 @@ class PlayRunnerIT {
         Playbook book = Playbook.parse("demo.yml", BOOK, folder);
         try (var hosts = LocalMachines.make(folder.resolve("state"), "tini", "pb1", "pb2")) {
             Map<String, SshSession> sessions = connect(hosts);
+            runner =
+                    new PlayRunner(new StepRunner(BundleCarrier.upload()), hosts.client()::connect);
             List<Recap> checked = run(book, sessions, true);
             assertThat(checked).allSatisfy(r -> assertThat(r.failure()).isEmpty());
             assertThat(text(sessions, "pb1", "ls /srv")).isEmpty();

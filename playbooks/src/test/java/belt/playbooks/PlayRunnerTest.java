@@ -1,6 +1,7 @@
 package belt.playbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
 import belt.core.StopRequest;
@@ -554,7 +555,7 @@ class PlayRunnerTest {
         assertThat(told())
                 .endsWith(
                         "debug: OK out err",
-                        "command: FAILED site.yml:7:7: delegate_to names web3, which is not among the chosen nodes; did you mean web1 or web2?");
+                        "command: FAILED site.yml:7:7: delegate_to names web3, which is no machine of the cluster; did you mean web1 or web2?");
     }
 
     @Test
@@ -666,5 +667,98 @@ class PlayRunnerTest {
         tasks("- {copy: {content: a, dest: ~/a, owner: app}, become: yes, become_user: app}");
         assertThat(told()).containsExactly("copy: CHANGED write /home/app/a (0644)");
         assertThat(web1.ran.getLast()).startsWith("# exec su -s /bin/sh app").contains("mv -f");
+    }
+
+    @Test
+    void variablesSayAsWhomTasksRun() throws Exception {
+        var ada = new FakeNode("web1", "ada");
+        Files.createDirectory(folder.resolve("group_vars"));
+        Files.writeString(
+                folder.resolve("group_vars/all.yml"),
+                "ansible_become: yes\nansible_become_user: app");
+        play(
+                """
+                - hosts: all
+                  tasks:
+                    - {command: a, become: no}
+                    - {command: b, vars: {ansible_become: "no"}}
+                    - {command: c, vars: {ansible_become: no}, remote_user: root}
+                """,
+                false,
+                Map.of(),
+                ada);
+        assertThat(ada.ran).containsExactly("# exec su -s /bin/sh app -c a", "$ b", "# c");
+    }
+
+    @Test
+    void theCommandLineSaysWhatThePlayDoesNot() throws Exception {
+        var ada = new FakeNode("web1", "ada");
+        Path file =
+                Files.writeString(
+                        folder.resolve("site.yml"),
+                        "- {hosts: all, tasks: [command: a, {command: b, become: no}]}");
+        PlayRunner.run(
+                Playbook.read(file, new Playbook.Defaults(true, false)),
+                List.of(ada),
+                new PlayRunner.Options(false, Map.of(), 1, StopRequest.NEVER),
+                events::add);
+        assertThat(ada.ran).containsExactly("# a", "$ b");
+    }
+
+    @Test
+    void beltRunsOnTheOperatorsMachineAsTheOperator() throws Exception {
+        Path belt = Files.writeString(folder.resolve("belt"), "#!/bin/sh\nprintf '%s,' \"$@\"\n");
+        assertThat(belt.toFile().setExecutable(true)).isTrue();
+        String book =
+                """
+                - hosts: all
+                  become: yes
+                  become_user: nobody
+                  environment: {PATH: "%s"}
+                  tasks:
+                    - {belt: "node drain {{ inventory_hostname }} 'a $b'", register: r}
+                    - debug: {var: r.stdout}
+                """
+                        .formatted(folder);
+        play(book);
+        assertThat(told().getLast()).isEqualTo("debug: OK r.stdout: node,drain,web1,a $b,");
+        assertThat(web1.ran).isEmpty();
+        play(book, true, Map.of(), web1);
+        assertThat(told().getFirst()).startsWith("belt: SKIPPED would run belt node drain web1");
+    }
+
+    @Test
+    void aModuleThatBeltLacksMayBeForAnotherSystem() throws Exception {
+        String book = "- command: a\n- {%s: {name: x}, when: \"ansible_os_family == '%s'\"}";
+        assertThat(tasks(book.formatted("ansible.posix.seboolean", "RedHat")).getFirst().failure())
+                .isEmpty();
+        assertThat(web1.ran).containsExactly("# a");
+
+        assertThat(tasks(book.formatted("apt_key", "Debian")).getFirst().failure().orElseThrow())
+                .hasMessageContaining("web1: apt_key is not supported by belt");
+        assertThat(told()).isEmpty();
+        assertThatThrownBy(() -> tasks(book.formatted("cpoy", "RedHat")))
+                .hasMessageContaining("belt has no module cpoy");
+    }
+
+    @Test
+    void whatATaskWouldRefuseIsFoundWhileReading() throws Exception {
+        Files.writeString(folder.resolve("a.j2"), "one\n  {% macro x() %}");
+        assertThatThrownBy(() -> tasks("- template: {src: a.j2, dest: /a}"))
+                .hasMessageContaining("a.j2:2:3: {% macro %} is not supported");
+        for (String task :
+                List.of(
+                        "pause: {prompt: go}",
+                        "unarchive: {src: a.zip, dest: /a}",
+                        "{group: {name: a}, become: yes, become_user: ada}")) {
+            assertThatThrownBy(() -> tasks("- " + task))
+                    .hasMessageContaining("not supported by belt");
+        }
+    }
+
+    @Test
+    void aTaskMayShowItsChangesAlone() throws Exception {
+        tasks("- {copy: {content: new, dest: /a}, diff: yes, throttle: 1}");
+        assertThat(told().getFirst()).contains("+new");
     }
 }

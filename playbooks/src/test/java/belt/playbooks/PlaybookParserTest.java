@@ -70,7 +70,7 @@ class PlaybookParserTest {
                   vars: {key: !unsafe abc}
                   tasks:
                     - command: "{{ a | nope }} {{ ansible_lvm.vgs }}"
-                      throttle: 1
+                      timeout: 1
                       when: b | neither
                     - debug: {msg: "{{ ansible_devices | default({}) }}"}
                 """;
@@ -88,7 +88,7 @@ class PlaybookParserTest {
                                                 "order of a play is not supported by belt",
                                                 "port of a play is not supported by belt",
                                                 "the strategy free is not supported by belt",
-                                                "throttle of a task is not supported by belt",
+                                                "timeout of a task is not supported by belt",
                                                 "the filter 'nope' is not supported by belt",
                                                 "the filter 'neither' is not supported by belt"));
     }
@@ -218,12 +218,12 @@ class PlaybookParserTest {
                 "{copy: {dest: /x}, file: {path: /x}} => site.yml:3:26: the task calls two modules: copy and file",
                 "{name: lonely} => site.yml:3:7: the task calls no module",
                 "{command: x, notify: y} => site.yml:3:7: the play has no handler 'y'",
-                "{command: x, throttle: 5} => site.yml:3:20: throttle of a task is not supported by belt",
+                "{command: x, timeout: 5} => site.yml:3:20: timeout of a task is not supported by belt",
                 "{block: x} => site.yml:3:15: block is a list",
                 "{block: [], loop: [a]} => site.yml:3:19: loop of a block is not supported by belt",
                 "{import_tasks: none.yml} => site.yml:3:8: there is no file none.yml in /",
                 "{import_tasks: a.yml, loop: [a]} => site.yml:3:29: loop of an import is not supported by belt",
-                "{meta: refresh_inventory} => site.yml:3:8: meta: refresh_inventory is not supported by belt; there is flush_handlers, end_host, end_play, noop",
+                "{meta: refresh_inventory} => site.yml:3:8: meta: refresh_inventory is not supported by belt; there is flush_handlers, end_host, end_play, reset_connection, noop",
                 "{command: x, become_method: su} => site.yml:3:20: become_method su is not supported by belt",
                 "{command: x, wen: y} => site.yml:3:20: a task has no key wen; did you mean when?",
                 "{command: x, when: '{{ y }}'} => site.yml:3:26: when is an expression already: leave the {{ }} out",

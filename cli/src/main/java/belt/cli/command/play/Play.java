@@ -10,13 +10,11 @@ import belt.cli.command.inventory.MachineInventory;
 import belt.cli.output.View;
 import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
-import belt.core.Fanout;
 import belt.core.Nearest;
 import belt.core.Outcome;
 import belt.operations.api.NodeSelection;
 import belt.operations.machine.OutcomeSummary;
 import belt.operations.machine.Rollout;
-import belt.operations.ssh.ClusterSsh;
 import belt.operations.state.StateProblem;
 import belt.playbooks.Inventory;
 import belt.playbooks.InventoryFile;
@@ -25,7 +23,6 @@ import belt.playbooks.Playbook;
 import belt.playbooks.Recap;
 import belt.playbooks.TaskEvent;
 import belt.provider.Machine;
-import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.BundleCarrier;
@@ -42,16 +39,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// `belt play`: a playbook in Ansible's form, on machines of the cluster.
 final class Play implements Command {
     private final Opt<Boolean> check =
-            Opt.flag("--check").help("show what would change, change nothing");
+            Opt.flag("-C, --check").help("show what would change, change nothing");
     private final Opt<Boolean> diff =
             Opt.flag("-D, --diff").help("show how the texts of files change");
     private final Opt<String> inventory =
             Opt.text("-i, --inventory", "FILE")
-                    .help("groups and variables of the machines, as Ansible's INI or YAML");
+                    .help(
+                            "groups and variables of the machines, as Ansible's INI or YAML, or a program");
     private final Opt<List<String>> extraVars =
             Opt.list("-e, --extra-vars", "KEY=VALUE")
                     .help("a variable that wins over the playbook's own; @FILE for a file of them");
@@ -77,6 +76,13 @@ final class Play implements Command {
     private final Opt<Boolean> syntaxCheck =
             Opt.flag("--syntax-check").help("look for mistakes, run nothing");
 
+    private final Opt<Boolean> become =
+            Opt.flag("-b, --become").help("run tasks as root unless they say otherwise");
+    private final Opt<Boolean> forceHandlers =
+            Opt.flag("--force-handlers").help("run notified handlers also where a task has failed");
+    private final Opt<Integer> forks =
+            Opt.number("-f, --forks", "N").help("how many nodes at once, as --parallel");
+    private final AnsibleOptions others = new AnsibleOptions();
     private final VaultPasswords passwords = new VaultPasswords();
 
     @Override
@@ -97,25 +103,37 @@ final class Play implements Command {
                         listTasks,
                         listTags,
                         syntaxCheck,
+                        become,
+                        forceHandlers,
+                        forks,
                         passwords.files,
                         passwords.ask,
                         Globals.CANARY,
                         Globals.MAX_FAIL)
+                .options(others.all())
                 .example("belt play site.yaml @all", "on every machine of the cluster in use")
                 .example("belt play site.yaml 'web[1:3]' --check", "what would change")
                 .note(
                         "The form and what it knows of Ansible: docs/reference/playbook.md. A second run says ok for"
-                                + " everything that is as wanted. SELECTOR may be left out with --limit, for plays on"
+                                + " everything that is as wanted. SELECTOR may be left out with -i or --limit, for plays on"
                                 + " localhost, and where nothing runs.");
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
+        others.refuse(call);
         return passwords.vault(call).during(() -> play(call));
     }
 
     private int play(Call call) throws InterruptedException {
-        Playbook whole = Playbook.read(call.io().path(call.argument(0)));
+        Playbook whole =
+                Playbook.read(
+                        call.io().path(call.argument(0)),
+                        new Playbook.Defaults(call.has(become), call.has(forceHandlers)));
+        whole.forOtherSystems()
+                .forEach(line ->
+                        call.out()
+                                .warn(line + "; the play fails on nodes that meet its condition"));
         Playbook playbook =
                 withinLimit(call, call.find(startAt).map(whole::startingAt).orElse(whole));
         List<Playbook.Listed> tasks = playbook.tasks(words(call, tags), words(call, skipTags));
@@ -129,12 +147,13 @@ final class Play implements Command {
             }
             return Exit.DONE;
         }
-        List<Machine> chosen = machines(call, playbook);
+        Optional<Inventory> file = inventoryFile(call);
+        List<Machine> chosen = machines(call, playbook, file.orElse(null));
         if (call.planning()) {
             tasks.forEach(task -> call.out().plan("~ task " + task.play() + ": " + task.task()));
             return Exit.DONE;
         }
-        Inventory known = inventory(call);
+        Inventory known = file.isPresent() ? file.get() : inventory(call);
         List<Machine> machines = limited(call, chosen, known);
         List<String> names = machines.stream().map(Machine::name).toList();
         if (call.has(listHosts)) {
@@ -158,30 +177,33 @@ final class Play implements Command {
                         words(call, skipTags),
                         known,
                         environment(call),
-                        call.get(Globals.PARALLEL),
+                        Math.max(1, call.find(forks).orElse(call.get(Globals.PARALLEL))),
                         call.interrupts(),
                         wanted(call));
-        var sessions = new LinkedHashMap<String, SshSession>();
+
         try (var _ = call.interrupts().during(call.again())) {
             List<Recap> recaps;
             if (machines.isEmpty()) {
                 recaps =
                         new PlayRunner(new StepRunner(BundleCarrier.upload()), Play::nobody)
-                                .run(playbook, Map.of(), options, event -> show(call, event));
+                                .run(
+                                        playbook,
+                                        List.of(),
+                                        List.of(),
+                                        options,
+                                        event -> show(call, event));
             } else {
-                SshClient client =
-                        new ClusterSsh(call.invocation(), call.cluster()).client(machines);
-                connect(call, client, machines, sessions);
-                var runner =
-                        new PlayRunner(new StepRunner(BundleCarrier.upload()), client::connect);
+                var logins = new PlayLogins(call, machines);
+                var runner = new PlayRunner(new StepRunner(BundleCarrier.upload()), logins);
                 recaps =
                         Rollout.everywhere(call.invocation())
                                 .run(
-                                        List.of(List.copyOf(sessions.keySet())),
+                                        List.of(machines),
                                         some ->
                                                 runner.run(
                                                         playbook,
-                                                        of(sessions, some),
+                                                        PlayLogins.targets(some),
+                                                        logins.beside(some),
                                                         options,
                                                         event -> show(call, event)),
                                         recap -> recap.failure().isPresent());
@@ -191,8 +213,6 @@ final class Play implements Command {
                 call.out().say("nothing to do");
             }
             fail(call, names, recaps);
-        } finally {
-            sessions.values().forEach(SshSession::close);
         }
         return Exit.DONE;
     }
@@ -243,10 +263,19 @@ final class Play implements Command {
     }
 
     /// Those that the selectors name. Where others narrow them down, or nothing runs, none means all.
-    private List<Machine> machines(Call call, Playbook playbook) throws InterruptedException {
+    ///
+    /// @param file the inventory of `-i`, whose machines are meant without a selector
+    private List<Machine> machines(Call call, Playbook playbook, @Nullable Inventory file)
+            throws InterruptedException {
         List<String> words = call.arguments().subList(1, call.arguments().size());
         if (words.isEmpty() && playbook.needsNoNode()) {
             return List.of();
+        }
+        if (file != null) {
+            List<Machine> named = named(call, file);
+            if (words.isEmpty()) {
+                return named;
+            }
         }
         if (words.isEmpty() && call.find(limit).isEmpty() && !call.has(listHosts)) {
             throw new BeltException.InvalidInput(
@@ -254,6 +283,35 @@ final class Play implements Command {
                     .withRemedy("belt play " + call.argument(0) + " @all");
         }
         return NodeSelection.of(call.invocation(), words.isEmpty() ? List.of("@all") : words);
+    }
+
+    /// The machines that an inventory names, in its order. Says which of its hosts are none.
+    private static List<Machine> named(Call call, Inventory file) {
+        var all = new HashMap<String, Machine>();
+        call.cluster().inventory().machines().forEach(machine -> all.put(machine.name(), machine));
+        List<String> unknown =
+                file.hosts().keySet().stream()
+                        .filter(host -> !all.containsKey(host) && !host.equals("localhost"))
+                        .toList();
+        if (!unknown.isEmpty()) {
+            call.out()
+                    .warn(
+                            "hosts of the inventory that are no machines of "
+                                    + call.cluster().name()
+                                    + " are left out: "
+                                    + String.join(", ", unknown));
+        }
+        List<Machine> named =
+                file.hosts().keySet().stream()
+                        .flatMap(host -> Stream.ofNullable(all.get(host)))
+                        .toList();
+        if (named.isEmpty() && call.arguments().size() == 1) {
+            throw new BeltException.NotFound(
+                            StateProblem.NO_MATCH,
+                            "the inventory names no machine of " + call.cluster().name())
+                    .withRemedy("belt ls");
+        }
+        return named;
     }
 
     private List<Machine> limited(Call call, List<Machine> machines, Inventory known) {
@@ -278,43 +336,19 @@ final class Play implements Command {
         return meant;
     }
 
-    /// Of all machines: a task may list those that were not chosen.
-    private Inventory inventory(Call call) throws InterruptedException {
+    private Optional<Inventory> inventoryFile(Call call) throws InterruptedException {
         Optional<String> file = call.find(inventory);
-        if (file.isPresent()) {
-            return InventoryFile.read(call.io().path(file.get()));
-        }
+        return file.isEmpty()
+                ? Optional.empty()
+                : Optional.of(InventoryFile.read(call.io().path(file.get()), environment(call)));
+    }
+
+    /// Of all machines: a task may list those that were not chosen.
+    private static Inventory inventory(Call call) throws InterruptedException {
         boolean hasCluster = call.find(Globals.CONTEXT).or(call.workspace()::active).isPresent();
         return hasCluster
                 ? MachineInventory.of(call, call.cluster().inventory().machines(), true)
                 : Inventory.of(List.of()); // only the operator's machine is needed
-    }
-
-    private static Map<String, SshSession> of(
-            Map<String, SshSession> sessions, List<String> nodes) {
-        var some = new LinkedHashMap<>(sessions);
-        some.keySet().retainAll(nodes);
-        return some;
-    }
-
-    private static void connect(
-            Call call, SshClient client, List<Machine> machines, Map<String, SshSession> sessions)
-            throws InterruptedException {
-        List<Fanout.Job<SshSession>> jobs =
-                machines.stream()
-                        .map(machine ->
-                                new Fanout.Job<>(
-                                        machine.name(),
-                                        () -> client.connect(ClusterSsh.target(machine))))
-                        .toList();
-        List<Outcome<SshSession>> outcomes = new Fanout(call.get(Globals.PARALLEL)).run(jobs);
-        for (Outcome<SshSession> outcome : outcomes) {
-            if (outcome instanceof Outcome.Done<SshSession>(var node, var session)) {
-                sessions.put(node, session);
-            }
-        }
-        OutcomeSummary.remember(call.cluster(), outcomes);
-        OutcomeSummary.require(outcomes, "could not be reached");
     }
 
     /// The values of an option that may be repeated, or be several words with commas.
