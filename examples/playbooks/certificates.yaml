@@ -5,9 +5,7 @@
   max_fail_percentage: 0
   tasks:
     - name: renew
-      command: belt cert renew {{ inventory_hostname }} -y
-      delegate_to: localhost
+      belt: cert renew {{ inventory_hostname }} -y
     - name: check
-      command: belt cert verify {{ inventory_hostname }}
-      delegate_to: localhost
+      belt: cert verify {{ inventory_hostname }}
       changed_when: false

@@ -1,17 +1,21 @@
 - name: harden machines
   hosts: all
   become: yes
+  force_handlers: yes
   vars:
     unneeded: []
-    kernel:
+    network:
       net.ipv4.conf.all.rp_filter: "2" # loose: the cluster's networks need more than one path
       net.ipv4.conf.all.accept_redirects: "0"
       net.ipv4.conf.all.send_redirects: "0"
       net.ipv4.conf.all.accept_source_route: "0"
+    at_least: # a stricter value stays
       kernel.kptr_restrict: "1"
       kernel.dmesg_restrict: "1"
       fs.protected_hardlinks: "1"
       fs.protected_symlinks: "1"
+    kernel: "{{ network | combine(at_least) }}"
+    now: "{{ settable.stdout | from_yaml or {} }}"
   tasks:
     - name: SSH by key only
       copy:
@@ -25,14 +29,39 @@
         mode: "0600"
       notify: reload sshd
 
+    # a machine that shares its kernel, as those of the provider local do, can set only some
+    - name: kernel settings that the machine can set
+      shell: |
+        for key in {{ kernel | map('quote') | join(' ') }}; do
+          file=/proc/sys/$(echo "$key" | tr . /)
+          [ ! -w "$file" ] || echo "$key: '$(cat "$file")'"
+        done
+      register: settable
+      changed_when: false
+      check_mode: no
+
     - name: kernel settings
       sysctl: {name: "{{ item.key }}", value: "{{ item.value }}", sysctl_file: /etc/sysctl.d/60-hardened.conf}
       with_dict: "{{ kernel }}"
       loop_control: {label: "{{ item.key }}"}
+      when:
+        - item.key in now
+        - item.key not in at_least or now[item.key] | int <= item.value | int
+
+    - name: services of the machine
+      service_facts:
+      when: unneeded | length > 0
 
     - name: unneeded services
       service: {name: "{{ item }}", state: stopped, enabled: no}
       loop: "{{ unneeded }}"
+      when: "'.' in item or item ~ '.service' in ansible_facts.services"
   handlers:
     - name: reload sshd
-      shell: sshd -t && systemctl reload ssh 2>/dev/null || systemctl reload sshd
+      shell: |
+        sshd -t || exit
+        if [ -d /run/systemd/system ]; then
+          systemctl reload ssh 2>/dev/null || systemctl reload sshd
+        else
+          kill -HUP "$(cat /run/sshd.pid)"
+        fi

@@ -9,6 +9,12 @@
     folder: "node_exporter-{{ version }}.linux-{{ machine }}"
     url: "https://github.com/prometheus/node_exporter/releases/download/v{{ version }}/{{ folder }}.tar.gz"
   tasks:
+    - name: the machine runs systemd
+      assert:
+        that: ansible_service_mgr == 'systemd'
+        fail_msg: "the exporter is a unit of systemd; a local machine has that with --define init=systemd"
+        quiet: yes
+
     - name: account
       user: {name: node-exporter, system: yes, create_home: no, shell: /usr/sbin/nologin}
 

@@ -15,6 +15,5 @@
       changed_when: false
 
     - name: replace
-      command: belt node replace {{ old }} {{ new }} -y
-      delegate_to: localhost
+      belt: node replace {{ old }} {{ new }} -y
       run_once: yes

@@ -4,20 +4,53 @@
   vars:
     somaxconn: 4096
     open_files: 1048576
+    limits: # a higher value stays
+      net.core.somaxconn: "{{ somaxconn }}"
+      net.ipv4.tcp_max_syn_backlog: "{{ somaxconn }}"
+      fs.file-max: "{{ open_files }}"
+      fs.nr_open: "{{ open_files }}"
+    now: "{{ settable.stdout | from_yaml }}"
+    ports: "{{ now['net.ipv4.ip_local_port_range'].split() }}"
   tasks:
-    - name: kernel settings
-      sysctl: {name: "{{ item.name }}", value: "{{ item.value }}", sysctl_file: /etc/sysctl.d/60-tuned.conf}
-      loop:
-        - {name: net.core.somaxconn, value: "{{ somaxconn }}"}
-        - {name: net.ipv4.tcp_max_syn_backlog, value: "{{ somaxconn }}"}
-        - {name: net.ipv4.ip_local_port_range, value: 10240 65000}
-        - {name: fs.file-max, value: "{{ open_files }}"}
-        - {name: vm.swappiness, value: "10"}
-      loop_control: {label: "{{ item.name }}"}
+    # a machine that shares its kernel, as those of the provider local do, can set only some
+    - name: settings that the machine can set
+      shell: |
+        for key in {{ limits | map('quote') | join(' ') }} net.ipv4.ip_local_port_range vm.swappiness; do
+          file=/proc/sys/$(echo "$key" | tr . /)
+          [ ! -w "$file" ] || echo "$key: '$(tr '\t' ' ' <"$file")'"
+        done
+        echo "soft: '$(ulimit -Sn)'"
+        echo "hard: '$(ulimit -Hn)'"
+      register: settable
+      changed_when: false
+      check_mode: no
+
+    - name: kernel limits
+      sysctl: {name: "{{ item.key }}", value: "{{ item.value }}", sysctl_file: /etc/sysctl.d/60-tuned.conf}
+      with_dict: "{{ limits }}"
+      loop_control: {label: "{{ item.key }}"}
+      when:
+        - item.key in now
+        - now[item.key] | float <= item.value | float
+
+    # only upwards: published ports are below the kernel's first one
+    - name: ports for outgoing connections
+      sysctl:
+        name: net.ipv4.ip_local_port_range
+        value: "{{ ports[0] }} {{ [ports[1] | int, 65000] | max }}"
+        sysctl_file: /etc/sysctl.d/60-tuned.conf
+      when: "'net.ipv4.ip_local_port_range' in now"
+
+    - name: little swapping
+      sysctl: {name: vm.swappiness, value: "10", sysctl_file: /etc/sysctl.d/60-tuned.conf}
+      when: now['vm.swappiness'] | default(0) | int >= 10
+
+    - name: folder of the limits
+      file: {path: /etc/security/limits.d, state: directory}
 
     - name: open files of logins
       copy:
         content: |
-          * soft nofile {{ open_files }}
-          * hard nofile {{ open_files }}
+          * soft nofile {{ [now.soft | int, open_files | int] | max }}
+          * hard nofile {{ [now.hard | int, open_files | int] | max }}
         dest: /etc/security/limits.d/60-tuned.conf
