@@ -54,18 +54,22 @@ class PlayRunnerIT {
             """;
 
     @TempDir Path folder;
-    private PlayRunner runner;
+    private PlayRunner.Login login =
+            _ -> {
+                throw new AssertionError("there are no machines yet");
+            };
     private final ConcurrentLinkedQueue<TaskEvent> events = new ConcurrentLinkedQueue<>();
 
     private List<Recap> run(Playbook playbook, Map<String, SshSession> sessions, boolean check)
             throws Exception {
         events.clear();
-        return runner.run(
-                playbook,
-                sessions.values().stream().map(SshSession::target).toList(),
-                List.of(),
-                new Options(check, Map.of(), 4, StopRequest.NEVER),
-                events::add);
+        return new PlayRunner(new StepRunner(BundleCarrier.upload()), login)
+                .run(
+                        playbook,
+                        sessions.values().stream().map(SshSession::target).toList(),
+                        List.of(),
+                        new Options(check, Map.of(), 4, StopRequest.NEVER),
+                        events::add);
     }
 
     private List<String> outcomes(String node) {
@@ -84,8 +88,7 @@ class PlayRunnerIT {
         Playbook book = Playbook.parse("demo.yml", BOOK, folder);
         try (var hosts = LocalMachines.make(folder.resolve("state"), "tini", "pb1", "pb2")) {
             Map<String, SshSession> sessions = connect(hosts);
-            runner =
-                    new PlayRunner(new StepRunner(BundleCarrier.upload()), hosts.client()::connect);
+            login = hosts.client()::connect;
             List<Recap> checked = run(book, sessions, true);
             assertThat(checked).allSatisfy(r -> assertThat(r.failure()).isEmpty());
             assertThat(text(sessions, "pb1", "ls /srv")).isEmpty();
