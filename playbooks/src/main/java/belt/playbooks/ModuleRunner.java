@@ -4,11 +4,13 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.FileFailure;
 import belt.core.RandomId;
+import belt.core.ShellWords;
 import belt.core.StopRequest;
 import belt.playbooks.TaskEvent.Outcome;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
 import belt.provision.ssh.ExecResult;
+import belt.provision.ssh.RemoteCommand;
 import belt.provision.step.Step;
 import belt.provision.system.PackageManager;
 import java.io.IOException;
@@ -25,14 +27,36 @@ import org.jspecify.annotations.Nullable;
 /// Runs a module on a node: looks at its state, plans, and carries the plan out unless it only checks.
 ///
 /// @param node where
+/// @param operator the operator's machine
 /// @param actor as whom
 /// @param check whether only to report what would be done
 /// @param limit for commands
 record ModuleRunner(
-        NodeConnection node, Actor actor, boolean check, Duration limit, StopRequest stop) {
+        NodeConnection node,
+        NodeConnection operator,
+        Actor actor,
+        boolean check,
+        Duration limit,
+        StopRequest stop) {
     private static final Duration POLL = Duration.ofMillis(200);
 
-    TaskResult run(Arguments args, Scope scope) throws InterruptedException {
+    /// A machine of the provider `local` is a namespace: a restart from inside ends it, and nothing starts it again.
+    private static final String IS_LOCAL_MACHINE =
+            "tr '\\0' '\\n' </proc/1/environ | grep -qx container=belt && echo y";
+
+    TaskResult run(Arguments given, Scope scope) throws InterruptedException {
+        Arguments args = new AccountPaths(node, actor).fit(given);
+        TaskResult done = result(args, scope);
+        return args.task().control().register().isPresent()
+                ? new RegisteredFields(args, probe()).addTo(done)
+                : done;
+    }
+
+    private NodeProbe probe() {
+        return script -> node.look(actor.look(script)).stdout().strip();
+    }
+
+    private TaskResult result(Arguments args, Scope scope) throws InterruptedException {
         return switch (plan(args, scope)) {
             case ModulePlan.Steps plan -> carryOut(plan);
             case ModulePlan.Prepared(var first, var then) -> {
@@ -48,17 +72,19 @@ record ModuleRunner(
             case ModulePlan.Facts(var facts) ->
                     TaskResult.of(Outcome.OK, List.of(), Map.of("ansible_facts", facts));
             case ModulePlan.Failure(String message) -> TaskResult.failed(message.lines().toList());
-            case ModulePlan.Wait(Step.WaitFor wait) when check ->
+            case ModulePlan.Wait(var _, Step.WaitFor wait) when check ->
                     TaskResult.skipped("would " + wait.summary());
-            case ModulePlan.Wait(Step.WaitFor wait) -> {
+            case ModulePlan.Poll poll when check -> TaskResult.skipped("would " + poll.summary());
+            case ModulePlan.Poll poll -> poll(poll);
+            case ModulePlan.Wait(Duration delay, Step.WaitFor wait) -> {
+                pause(delay);
                 node.carryOut(List.of(wait), stop);
                 yield TaskResult.ok();
             }
             case ModulePlan.Pause(Duration time) when check ->
                     TaskResult.skipped("would wait " + time.toSeconds() + " s");
             case ModulePlan.Pause(Duration time) -> {
-                Deadline.in(time).await(POLL, stop::requested);
-                stop.check();
+                pause(time);
                 yield TaskResult.ok();
             }
             case ModulePlan.Command command when check ->
@@ -80,8 +106,7 @@ record ModuleRunner(
             case ModulePlan.Connection _ when check ->
                     TaskResult.skipped("would wait until the node runs commands");
             case ModulePlan.Connection(Duration limit, Duration delay) -> {
-                Deadline.in(delay).await(POLL, stop::requested);
-                stop.check();
+                pause(delay);
                 node.await(limit, stop);
                 yield TaskResult.ok();
             }
@@ -90,7 +115,7 @@ record ModuleRunner(
     }
 
     private ModulePlan plan(Arguments args, Scope scope) throws InterruptedException {
-        NodeProbe probe = script -> node.look(actor.look(script)).stdout().strip();
+        NodeProbe probe = probe();
         SearchPath searched = SearchPath.of(args.task());
         var files = new FileModules(searched);
         return switch (args.task().module()) {
@@ -129,12 +154,13 @@ record ModuleRunner(
             case INCLUDE_VARS -> new IncludeVars(args, searched).plan();
             case WAIT_FOR_CONNECTION -> ControlModules.connection(args);
             case COMMAND, SHELL, RAW -> CommandModules.command(args, probe);
+            case BELT -> CommandModules.belt(args);
             case SCRIPT -> CommandModules.script(args, probe, searched);
             case GIT -> FetchModules.git(args);
             case GET_URL -> FetchModules.getUrl(args);
             case UNARCHIVE -> FetchModules.unarchive(args, probe, searched);
             case URI -> UriModule.plan(args);
-            case WAIT_FOR -> SystemModules.waitFor(args);
+            case WAIT_FOR -> new WaitModule(args, probe).plan();
             case ASYNC_STATUS ->
                     new ModulePlan.Job(
                             BackgroundJob.named(args),
@@ -183,22 +209,16 @@ record ModuleRunner(
 
     /// The task's environment is for the programs that it runs, such as a package manager behind a proxy.
     private void carryOut(List<Step> steps) throws InterruptedException {
-        if (actor.environment().isEmpty()) {
+        if (actor.isRoot() && actor.environment().isEmpty()) {
             node.carryOut(steps, stop);
             return;
         }
         for (Step step : steps) {
-            if (!(step instanceof Step.Exec exec)) {
-                node.carryOut(List.of(step), stop);
-                continue;
-            }
             stop.check();
-            ExecResult done = node.run(actor.command(exec.script()).within(exec.limit()));
-            if (!done.ok()) {
-                throw new BeltException.OperationFailed(
-                                PlaybookProblem.TASK_FAILED,
-                                "cannot " + exec.purpose() + ": " + done.describe())
-                        .withDetail(String.join("\n", done.lastLines(5)));
+            if (step instanceof Step.Exec || !actor.isRoot()) {
+                new AccountSteps(node, actor).carryOut(step);
+            } else {
+                node.carryOut(List.of(step), stop);
             }
         }
     }
@@ -316,9 +336,19 @@ record ModuleRunner(
 
     private TaskResult reboot(ModulePlan.Reboot reboot) throws InterruptedException {
         if (!check) {
-            node.reboot(reboot.limit(), stop);
-            Deadline.in(reboot.delay()).await(POLL, stop::requested);
-            stop.check();
+            pause(reboot.notice());
+            if (node instanceof SshNode && probe().look(IS_LOCAL_MACHINE).equals("y")) {
+                String restart = "belt restart -y " + ShellWords.quote(node.target().node());
+                ExecResult done = operator.run(RemoteCommand.of(restart).within(reboot.limit()));
+                if (!done.ok()) {
+                    return TaskResult.failed(failure("run " + restart, done));
+                }
+                node.close();
+                node.await(reboot.limit(), stop);
+            } else {
+                node.reboot(reboot.limit(), stop);
+            }
+            pause(reboot.delay());
             ExecResult test = node.run(actor.look(reboot.test()));
             if (!test.ok()) {
                 return TaskResult.failed(failure("test after the restart", test));
@@ -326,5 +356,30 @@ record ModuleRunner(
         }
         return TaskResult.of(
                 Outcome.CHANGED, List.of("restart the node"), Map.of("rebooted", true));
+    }
+
+    private TaskResult poll(ModulePlan.Poll poll) throws InterruptedException {
+        pause(poll.delay());
+        boolean held =
+                Deadline.in(poll.limit())
+                        .await(
+                                Duration.ofSeconds(1),
+                                () -> {
+                                    stop.check();
+                                    return poll.look().holds();
+                                });
+        return held
+                ? TaskResult.ok()
+                : TaskResult.failed(
+                        List.of(
+                                poll.summary()
+                                        + ": not within "
+                                        + poll.limit().toSeconds()
+                                        + " s"));
+    }
+
+    private void pause(Duration time) throws InterruptedException {
+        Deadline.in(time).await(POLL, stop::requested);
+        stop.check();
     }
 }

@@ -86,7 +86,25 @@ final class TaskRunner {
         List<String> lines =
                 hidden && !done.lines().isEmpty() ? List.of("hidden by no_log") : done.lines();
         onEvent.accept(
-                new TaskEvent(play.name(), task.name(), host.node(), label, done.outcome(), lines));
+                new TaskEvent(
+                        play.name(),
+                        hidden ? task.name() : host.named(task.name(), task),
+                        host.node(),
+                        label,
+                        done.outcome(),
+                        lines));
+    }
+
+    /// Tells that a node drops out because there is no login to it.
+    void tellLost(HostState host, BeltException why) {
+        onEvent.accept(
+                new TaskEvent(
+                        play.name(),
+                        "connection",
+                        host.node(),
+                        "",
+                        Outcome.FAILED,
+                        List.of(String.valueOf(why.getMessage()))));
     }
 
     private static void keepFacts(Task task, TaskResult done, List<HostState> told) {
@@ -144,14 +162,16 @@ final class TaskRunner {
                 : done;
     }
 
-    /// A string as a condition means different things in different versions of Ansible.
+    /// A text holds unless it is empty. So would `false` from `-e`, which nobody means: that is refused.
     static boolean holds(String condition, Scope scope) {
         Object value = JinjaTemplate.evaluate(condition, scope);
-        if (value instanceof String) {
+        if (value instanceof String word && word.matches("(?i)false|no|off|0")) {
             throw new JinjaException(
                     PlaybookProblem.NOT_SUPPORTED,
                     0,
-                    "a text as a condition is not supported by belt: compare it, or write | length > 0");
+                    "the text '"
+                            + word
+                            + "' as a condition is not supported by belt: write | bool");
         }
         return JinjaTemplate.truth(value);
     }
@@ -185,20 +205,19 @@ final class TaskRunner {
     }
 
     private TaskResult module(Task task, HostState host, Scope scope) throws InterruptedException {
-        Map<String, @Nullable Object> values = new LinkedHashMap<>();
-        task.arguments()
-                .forEach((name, written) -> {
-                    Object value = host.fill(written, scope);
-                    if (!HostState.OMIT.equals(value)) {
-                        values.put(name, withoutOmitted(value));
-                    }
-                });
+        Map<String, @Nullable Object> values = TaskArguments.of(task, host, scope);
         NodeConnection node = delegation.node(task, host, scope);
-        Actor actor = Privileges.actor(task, host, node, scope);
+        if (task.module().needsLogin()) {
+            node.open();
+        }
+        Actor actor =
+                Privileges.actor(
+                        task, host, node, scope, delegation.variables(task, host, node, scope));
         LocalNode here = node instanceof LocalNode local ? local.as(actor) : null;
         var runner =
                 new ModuleRunner(
                         here == null ? node : here,
+                        host.operatorsMachine(task.inherited().playbookFolder()),
                         actor,
                         checks(task),
                         task.control().async().map(Task.Async::limit).orElse(COMMAND_LIMIT),
@@ -208,8 +227,9 @@ final class TaskRunner {
                     new Arguments(
                             task,
                             values,
-                            options.diff(),
-                            Optional.ofNullable(here).map(LocalNode::folder));
+                            task.inherited().manner().diff().orElse(options.diff()),
+                            Optional.ofNullable(here).map(LocalNode::folder),
+                            Arguments.ROOT);
             arguments.check();
             if (task.module() == ModuleKind.ASYNC_STATUS) {
                 Optional<TaskResult> known = host.job(arguments);
@@ -227,20 +247,6 @@ final class TaskRunner {
         } catch (BeltException e) {
             return problem(e);
         }
-    }
-
-    /// Values of mappings may be omitted, too; items of lists may not, as in Ansible.
-    private static @Nullable Object withoutOmitted(@Nullable Object value) {
-        if (!(value instanceof Map<?, ?> map)) {
-            return value;
-        }
-        Map<String, @Nullable Object> kept = new LinkedHashMap<>();
-        for (Map.Entry<?, ?> entry : map.entrySet()) {
-            if (!HostState.OMIT.equals(entry.getValue())) {
-                kept.put(String.valueOf(entry.getKey()), withoutOmitted(entry.getValue()));
-            }
-        }
-        return kept;
     }
 
     private static TaskResult problem(BeltException e) {

@@ -563,7 +563,8 @@ class ModulesTest {
         long began = System.nanoTime();
         assertThat(once("pause: {seconds: 1}")).isEmpty();
         assertThat(System.nanoTime() - began).isGreaterThan(2_000_000_000L);
-        assertThat(failure("pause:")).contains("waits for a key, which is not supported by belt");
+        assertThat(failure("{pause: {}, when: true}"))
+                .contains("waits for a key, which is not supported by belt");
     }
 
     // commands
@@ -575,7 +576,7 @@ class ModulesTest {
         play("{command: {argv: [ls, a b], chdir: /srv/x y}}");
         assertThat(node.ran)
                 .containsExactly(
-                        "# echo '$HOME' 'a b' '|' cat",
+                        "# echo \"${HOME-\"\\$HOME\"}\" 'a b' '|' cat",
                         "# echo $HOME | cat",
                         "# cd '/srv/x y' || exit\nls 'a b'");
         assertThatThrownBy(() -> play("{command: {chdir: /srv}}"))
@@ -592,9 +593,6 @@ class ModulesTest {
         play("{command: c, args: {removes: /srv/there}}");
         play("{command: d, args: {removes: /srv/none}}");
         assertThat(node.ran).containsExactly("# b", "# c");
-        assertThat(failure("{command: e, args: {creates: '/srv/*'}}"))
-                .isEqualTo(
-                        "site.yml:3:7: a pattern in creates or removes is not supported by belt");
     }
 
     @Test
