@@ -148,7 +148,7 @@ final class Scp implements Command {
     }
 
     private boolean asRoot(Call call) {
-        return !verb && call.find(user).isPresent();
+        return call.given(user);
     }
 
     /// What is copied.
