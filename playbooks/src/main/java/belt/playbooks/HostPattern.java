@@ -5,19 +5,30 @@ import belt.core.Glob;
 import belt.core.NodePattern;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Sequence;
+import belt.playbooks.jinja.JinjaException;
+import belt.playbooks.jinja.JinjaTemplate;
+import belt.playbooks.jinja.Scope;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// A play's `hosts`: names, ranges, groups and wildcards. `:` or `,` unites them, `:!` takes away, `:&` keeps what both
-/// have.
+/// have. `group[0]` and `group[1:]` are members by their place.
 ///
 /// @param text as written
 /// @param words its parts with their signs
 record HostPattern(String text, List<String> words) {
     /// The names of the operator's machine, unless a node is called so.
     static final Set<String> OPERATOR = Set.of("localhost", "127.0.0.1", "::1");
+
+    private static final Pattern SUBSCRIPT =
+            Pattern.compile("(\\w+)\\[(?:(-?\\d{1,6})|(\\d{1,6}):(\\d{0,6}))]");
 
     /// Of the command line.
     ///
@@ -26,23 +37,18 @@ record HostPattern(String text, List<String> words) {
         List<String> words = split(text);
         words.stream()
                 .map(word -> plain(word))
-                .filter(word -> !isWildcard(word))
+                .filter(word -> !isWildcard(word) && !SUBSCRIPT.matcher(word).matches())
                 .forEach(NodePattern::parse);
         return new HostPattern(text, List.copyOf(words));
     }
 
-    static HostPattern parse(YamlNode hosts) {
+    /// @param variables what a template in it may use
+    static HostPattern parse(YamlNode hosts, Map<String, @Nullable Object> variables) {
         var words = new ArrayList<String>();
         List<YamlNode> all = hosts instanceof Sequence list ? list.items() : List.of(hosts);
         var texts = new ArrayList<String>();
         for (YamlNode one : all) {
-            String text = Keywords.text(one, "hosts").strip();
-            if (text.contains("{{")) {
-                throw one.place()
-                        .wrong(
-                                PlaybookProblem.NOT_SUPPORTED,
-                                "a template as hosts is not supported by belt: choose the nodes on the command line");
-            }
+            String text = rendered(one, variables).strip();
             texts.add(text);
             List<String> parts = split(text);
             parts.forEach(part -> check(part, one));
@@ -51,9 +57,36 @@ record HostPattern(String text, List<String> words) {
         return new HostPattern(String.join(",", texts), List.copyOf(words));
     }
 
+    private static String rendered(YamlNode written, Map<String, @Nullable Object> variables) {
+        String text = Keywords.text(written, "hosts");
+        if (!text.contains("{{")) {
+            return text;
+        }
+        Object value;
+        try {
+            value = JinjaTemplate.ofText(text).value(new Scope(variables, (each, _) -> each));
+        } catch (JinjaException e) {
+            throw written.place()
+                    .wrong(
+                            e.problem(),
+                            "hosts knows only -e and the play's vars: " + e.getMessage());
+        }
+        String pattern =
+                value instanceof List<?> list
+                        ? list.stream().map(JinjaTemplate::text).collect(Collectors.joining(","))
+                        : JinjaTemplate.text(value);
+        if (pattern.isBlank() || pattern.contains("{{")) { // an empty one would mean all
+            throw written.place()
+                    .wrong(
+                            PlaybookProblem.FORM,
+                            "hosts is '" + pattern + "', which names no nodes");
+        }
+        return pattern;
+    }
+
     private static void check(String word, YamlNode written) {
         String plain = plain(word);
-        if (!isWildcard(plain)) {
+        if (!isWildcard(plain) && !SUBSCRIPT.matcher(plain).matches()) {
             try {
                 NodePattern.parse(plain);
             } catch (BeltException e) {
@@ -99,7 +132,7 @@ record HostPattern(String text, List<String> words) {
         return OPERATOR.containsAll(words);
     }
 
-    /// The inventory's nodes that it means, in the inventory's order.
+    /// The inventory's nodes that it means, in the order of its words and their groups.
     List<String> matching(Inventory inventory) {
         var chosen = new LinkedHashSet<String>();
         List<String> united = words.stream().filter(word -> word.equals(plain(word))).toList();
@@ -111,7 +144,7 @@ record HostPattern(String text, List<String> words) {
         words.stream()
                 .filter(word -> word.startsWith("!"))
                 .forEach(word -> chosen.removeAll(one(plain(word), inventory)));
-        return inventory.hosts().keySet().stream().filter(chosen::contains).toList();
+        return chosen.stream().filter(inventory.hosts()::containsKey).toList();
     }
 
     private static Set<String> one(String word, Inventory inventory) {
@@ -125,7 +158,42 @@ record HostPattern(String text, List<String> words) {
                     .forEach(group -> found.addAll(inventory.members(group)));
             return found;
         }
+        Matcher subscript = SUBSCRIPT.matcher(word);
+        if (subscript.matches() && !isRangeOfNames(subscript, inventory)) {
+            return new LinkedHashSet<>(part(inventory.listed(subscript.group(1)), subscript));
+        }
         List<String> members = inventory.members(word);
         return new LinkedHashSet<>(members.isEmpty() ? NodePattern.expand(word) : members);
+    }
+
+    /// `web[1:3]` means web1 to web3 where one of them exists, also if there is a group `web`.
+    private static boolean isRangeOfNames(Matcher subscript, Inventory inventory) {
+        if (subscript.group().matches(".*(\\[-.*|:])")) {
+            return false;
+        }
+        List<String> group = inventory.listed(subscript.group(1));
+        return group.isEmpty()
+                || NodePattern.expand(subscript.group()).stream()
+                        .anyMatch(name ->
+                                inventory.hosts().containsKey(name) || group.contains(name));
+    }
+
+    /// Both ends are included.
+    private static List<String> part(List<String> members, Matcher subscript) {
+        int from;
+        int to;
+        if (subscript.group(2) != null) {
+            int index = Integer.parseInt(subscript.group(2));
+            from = index < 0 ? members.size() + index : index;
+            to = from;
+        } else {
+            from = Integer.parseInt(subscript.group(3));
+            to =
+                    subscript.group(4).isEmpty()
+                            ? members.size()
+                            : Integer.parseInt(subscript.group(4));
+        }
+        int end = Math.min(to + 1, members.size());
+        return from < 0 || from >= end ? List.of() : members.subList(from, end);
     }
 }

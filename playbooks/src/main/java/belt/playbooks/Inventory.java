@@ -46,7 +46,7 @@ public record Inventory(
         return new Inventory(chosen, groups, vars, folder);
     }
 
-    /// The nodes that a pattern means, as a play's `hosts` has it, in the inventory's order.
+    /// The nodes that a pattern means, as a play's `hosts` has it.
     ///
     /// @throws belt.core.BeltException.InvalidInput if a range in it is none
     public List<String> matching(String pattern) {
@@ -65,8 +65,13 @@ public record Inventory(
         return new Inventory(all, groups, vars, folder);
     }
 
-    /// The nodes of a group and of those below it, in the inventory's order. Empty if there is no such group.
+    /// The nodes of a group and of those below it, in the order in which they name them. Empty if there is no such group.
     public List<String> members(String group) {
+        return listed(group).stream().filter(hosts::containsKey).toList();
+    }
+
+    /// The same with those that were not chosen.
+    List<String> listed(String group) {
         if (group.equals("all")) {
             return List.copyOf(hosts.keySet());
         }
@@ -75,7 +80,7 @@ public record Inventory(
         }
         var found = new LinkedHashSet<String>();
         collect(group, found, new LinkedHashSet<>());
-        return hosts.keySet().stream().filter(found::contains).toList();
+        return List.copyOf(found);
     }
 
     private void collect(String name, Set<String> hostsFound, Set<String> seen) {
@@ -96,8 +101,18 @@ public record Inventory(
                 found.add(group);
             }
         }
-        found.sort(Comparator.comparingInt(this::depth).thenComparing(Comparator.naturalOrder()));
+        found.sort(
+                Comparator.comparingInt(this::depth)
+                        .thenComparingLong(this::priority)
+                        .thenComparing(Comparator.naturalOrder()));
         return found;
+    }
+
+    private long priority(String group) {
+        Group known = groups.get(group);
+        String text =
+                String.valueOf(known == null ? null : known.vars().get("ansible_group_priority"));
+        return text.matches("-?\\d{1,9}") ? Long.parseLong(text) : 1;
     }
 
     private int depth(String group) {

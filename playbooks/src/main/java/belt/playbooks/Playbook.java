@@ -25,8 +25,10 @@ public record Playbook(Path folder, List<Play> plays) {
     ///
     /// @param become whether tasks run as root
     /// @param forceHandlers whether handlers also run on nodes that have failed
-    public record Defaults(boolean become, boolean forceHandlers) {
-        static final Defaults NONE = new Defaults(false, false);
+    /// @param extraVars for templates in `hosts`
+    public record Defaults(
+            boolean become, boolean forceHandlers, Map<String, @Nullable Object> extraVars) {
+        static final Defaults NONE = new Defaults(false, false, Map.of());
     }
 
     /// One play.

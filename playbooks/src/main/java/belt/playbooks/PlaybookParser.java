@@ -144,11 +144,12 @@ final class PlaybookParser {
         if (hosts == null) {
             throw play.place().wrong(PlaybookProblem.FORM, "the play has no hosts");
         }
-        HostPattern pattern = HostPattern.parse(hosts);
         Map<String, @Nullable Object> vars = Keywords.vars(play.get("vars"), "vars");
         List<VarsFile> files = varsFiles(play);
         int known = (int) files.stream().takeWhile(file -> !file.isTemplate()).count();
         files.subList(0, known).forEach(file -> mistakes.in(() -> vars.putAll(file.read())));
+        HostPattern pattern =
+                HostPattern.parse(hosts, Inherited.merged(vars, defaults.extraVars()));
         return new Playbook.Play(
                 Keywords.name(play, pattern.text()),
                 folder,

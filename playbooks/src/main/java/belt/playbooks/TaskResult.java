@@ -54,6 +54,10 @@ record TaskResult(Outcome outcome, List<String> lines, Map<String, @Nullable Obj
                         lines,
                         Map.of("results", results.stream().map(TaskResult::values).toList()));
         whole.values().put("failed", results.stream().anyMatch(each -> each.is("failed")));
+        whole.values()
+                .put(
+                        "msg",
+                        whole.is("failed") ? "One or more items failed" : "All items completed");
         whole.values().put("changed", results.stream().anyMatch(each -> each.is("changed")));
         return whole;
     }

@@ -46,6 +46,13 @@ class InventoryFileTest {
             """;
 
     @Test
+    void aPriorityComesBeforeTheNameOfAGroup() {
+        String text = "[a]\nn1\n[b]\nn1\n[a:vars]\nansible_group_priority=2\n";
+        assertThat(InventoryFile.parse("hosts", text, null).groupsOf("n1"))
+                .containsExactly("b", "a");
+    }
+
+    @Test
     void iniAndYamlSayTheSame() {
         Inventory ini = InventoryFile.parse("hosts", INI, null);
         Inventory yaml = InventoryFile.parse("hosts.yml", YAML, null);

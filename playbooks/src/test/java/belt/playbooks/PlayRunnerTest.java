@@ -698,7 +698,7 @@ class PlayRunnerTest {
                         folder.resolve("site.yml"),
                         "- {hosts: all, tasks: [command: a, {command: b, become: no}]}");
         PlayRunner.run(
-                Playbook.read(file, new Playbook.Defaults(true, false)),
+                Playbook.read(file, new Playbook.Defaults(true, false, Map.of())),
                 List.of(ada),
                 new PlayRunner.Options(false, Map.of(), 1, StopRequest.NEVER),
                 events::add);

@@ -107,11 +107,14 @@ public final class JinjaTemplate {
     }
 
     /// The value itself if the whole text is one `{{ … }}`, so that lists stay lists; else the text. One newline behind
-    /// it counts only for a string or a number, as in Ansible.
+    /// it counts only for a string or a computed number, as in Ansible.
     public @Nullable Object value(Scope scope) {
         if (pieces.size() == 1 && pieces.getFirst() instanceof Piece.Print(Expr expr)) {
             Object value = Values.settled(new Evaluator(scope).value(expr));
-            boolean line = value instanceof String || value instanceof Number;
+            boolean line =
+                    value instanceof String
+                            || (value instanceof Number
+                                    && !(expr instanceof Expr.Name && newlines == 1));
             return newlines > 0 && line ? ended(Values.print(value, expr.offset())) : value;
         }
         return render(scope);

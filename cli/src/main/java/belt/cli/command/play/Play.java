@@ -126,10 +126,12 @@ final class Play implements Command {
     }
 
     private int play(Call call) throws InterruptedException {
+        Map<String, @Nullable Object> variables = ExtraVars.of(call, call.get(extraVars));
         Playbook whole =
                 Playbook.read(
                         call.io().path(call.argument(0)),
-                        new Playbook.Defaults(call.has(become), call.has(forceHandlers)));
+                        new Playbook.Defaults(
+                                call.has(become), call.has(forceHandlers), variables));
         whole.forOtherSystems()
                 .forEach(line ->
                         call.out()
@@ -172,7 +174,7 @@ final class Play implements Command {
                 new PlayRunner.Options(
                         call.has(check),
                         call.has(diff),
-                        ExtraVars.of(call, call.get(extraVars)),
+                        variables,
                         words(call, tags),
                         words(call, skipTags),
                         known,
