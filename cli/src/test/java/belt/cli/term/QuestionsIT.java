@@ -148,6 +148,20 @@ class QuestionsIT {
         }
     }
 
+    @Test
+    void aCommandOnAMachineEndsWithoutAnotherLineBeingTyped() throws Exception {
+        try (var sshd = TestSshd.start(Files.createDirectory(folder.resolve("sshd")))) {
+            try (Pty terminal = belt(generic(sshd, "box", "--bare"))) {
+                terminal.end();
+            }
+            try (Pty terminal = belt("exec", "box", "--", "echo ready; read -r a; echo got $a")) {
+                terminal.await("ready");
+                terminal.type("it\n");
+                assertThat(terminal.end()).contains("got it");
+            }
+        }
+    }
+
     private static String[] generic(TestSshd sshd, String name, String option) {
         return new String[] {
             "machine",
