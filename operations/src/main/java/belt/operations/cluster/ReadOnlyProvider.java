@@ -83,6 +83,11 @@ record ReadOnlyProvider(MachineProvider provider) implements MachineProvider {
     }
 
     @Override
+    public void amend(CreateRequest request, Set<String> names) {
+        throw refused("change machines");
+    }
+
+    @Override
     public CreatePlan prepare(CreatePlan plan) {
         throw refused("prepare machines");
     }

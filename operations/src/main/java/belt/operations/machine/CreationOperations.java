@@ -17,6 +17,7 @@ import belt.operations.creation.Finish;
 import belt.operations.creation.FirstBoot;
 import belt.operations.creation.FreeNames;
 import belt.operations.creation.HostKeyBoot;
+import belt.operations.creation.Item;
 import belt.operations.creation.Rollback;
 import belt.operations.creation.Stage;
 import belt.operations.creation.StageLog;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Makes machines through the journal, for every operation that needs some, and resumes or rolls back what was
@@ -179,6 +181,18 @@ public final class CreationOperations {
             }
         }
         return resumed;
+    }
+
+    /// Lets the provider correct those machines of an order to which earlier creations could not log in.
+    public static void amend(
+            MachineOrder machineOrder, MachineProvider provider, List<Creation> earlier) {
+        provider.amend(
+                machineOrder.request(),
+                earlier.stream()
+                        .flatMap(creation -> creation.items().stream())
+                        .filter(item -> !item.stage().isAtLeast(Stage.SSH_READY))
+                        .map(Item::name)
+                        .collect(Collectors.toSet()));
     }
 
     /// Resumes one.

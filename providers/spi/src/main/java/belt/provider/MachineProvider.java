@@ -53,6 +53,10 @@ public interface MachineProvider extends AutoCloseable {
     /// @throws BeltException.InvalidInput for a size, region, image, name or option that does not exist
     CreatePlan plan(CreateRequest request) throws InterruptedException;
 
+    /// Applies the present options to machines of a request that exist, but to which belt has never logged in. For a
+    /// provider whose machines are only records of what the operator said: a repeated create corrects a mistake.
+    default void amend(CreateRequest request, Set<String> names) {}
+
     /// Creates the missing shared resources: the cluster's SSH key, network, group. With {@link Capability#FIREWALL}
     /// the rules of {@link ClusterRules} exist before the first machine does; SSH and the API are open to the ranges of
     /// the option `admin-cidr` alone. An existing firewall stays unchanged. Idempotent.

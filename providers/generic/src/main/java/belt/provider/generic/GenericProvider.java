@@ -34,7 +34,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -102,7 +104,26 @@ final class GenericProvider implements MachineProvider {
         return new CreatePlan(batches, existing, 1, notes);
     }
 
-    /// A note if the options name another address or account than a machine's record, which stays.
+    @Override
+    public void amend(CreateRequest request, Set<String> names) {
+        GenericOptions read = GenericOptions.read(options, request.names());
+        List<GenericRecord> all = names.isEmpty() ? List.of() : records(folder());
+        Set<Address> taken =
+                all.stream().map(each -> each.login().address()).collect(Collectors.toSet());
+        for (GenericRecord record : all) {
+            if (names.contains(record.name()) && read.addresses().containsKey(record.name())) {
+                Login login = read.require(record.name(), config());
+                // the list of addresses may have been written for more names
+                if (login.address().equals(record.login().address())
+                        || !taken.contains(login.address())) {
+                    record.with(login, Objects.requireNonNullElse(read.keyFile(), ""))
+                            .write(folder().resolve(record.name()));
+                }
+            }
+        }
+    }
+
+    /// A note if the options name another address, account or key than a machine's record, which stays.
     private Optional<String> ignoredLogin(GenericRecord record, GenericOptions wanted) {
         Login known = record.login();
         Login told =
@@ -111,7 +132,11 @@ final class GenericProvider implements MachineProvider {
                         : known;
         String user = Objects.requireNonNullElse(wanted.user(), known.user());
         if (user.equals(known.user()) && told.address().equals(known.address())) {
-            return Optional.empty();
+            return Optional.ofNullable(wanted.keyFile())
+                    .filter(key -> !key.equals(record.keyFile()))
+                    .map(key ->
+                            "%1$s does not get the key %2$s: to change that, belt rm %1$s and create it again"
+                                    .formatted(record.name(), key));
         }
         return Optional.of(
                 "%1$s stays %2$s@%3$s, not %4$s@%5$s: to change that, belt rm %1$s and create it again"

@@ -39,6 +39,11 @@ record GenericRecord(
         labels = Map.copyOf(labels);
     }
 
+    GenericRecord with(Login otherLogin, String otherKeyFile) {
+        return new GenericRecord(
+                id, name, cluster, batch, size, otherLogin, otherKeyFile, labels, createdAt);
+    }
+
     Machine toMachine(MachineState state, @Nullable String reason) {
         return Machine.named(name, id, GenericType.NAME, cluster)
                 .region(GenericType.NAME)
