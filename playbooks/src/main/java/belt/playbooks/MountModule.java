@@ -22,11 +22,17 @@ final class MountModule {
         String state = args.choice("state", "");
         boolean mounted =
                 probe.look(
-                                "awk -v p="
-                                        + quote(escaped(path))
-                                        + " '$2 == p { print \"y\"; exit }' /proc/self/mounts")
+                                // not awk's -v, which would turn the escaped blanks into blanks
+                                "p="
+                                        + quote(
+                                                escaped(
+                                                        path.replaceAll("/+", "/")
+                                                                .replaceFirst("(?<=.)/$", "")))
+                                        + " awk '$2 == ENVIRON[\"p\"] { print \"y\"; exit }' /proc/self/mounts")
                         .equals("y");
-        NodePath fstab = NodePath.look(args.find("fstab").orElse("/etc/fstab"), probe);
+        NodePath fstab =
+                NodePath.look(
+                        args.find("fstab").isPresent() ? args.path("fstab") : "/etc/fstab", probe);
         String before = fstab.text(args, probe);
         boolean wanted = state.equals("mounted") || state.equals("present");
         String after =

@@ -61,7 +61,8 @@ final class SystemModules {
         }
         boolean unknown = runs.equals("?") && args.flag("ignoreerrors").orElse(false);
         boolean wanted = args.flag("reload").orElse(true) || args.flag("sysctl_set").orElse(false);
-        boolean apply = present && wanted && !unknown && !runs.equals(value);
+        boolean apply =
+                present && wanted && !unknown && !runs.equals(value.replaceAll("\\s+", " "));
         if (apply) { // first: a value that the kernel refuses must not get into the file
             steps.addFirst(
                     new Step.Exec(

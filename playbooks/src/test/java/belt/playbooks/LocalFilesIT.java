@@ -116,6 +116,14 @@ class LocalFilesIT {
     }
 
     @Test
+    void aMountIsFoundByAPathWithASlashAtItsEnd() throws Exception {
+        assertThat(
+                        play(
+                                "- {mount: {path: /proc/, state: remounted, fstab: fstab}, check_mode: yes}"))
+                .containsExactly("mount: CHANGED");
+    }
+
+    @Test
     void waitsForTextsAndClosedPorts() throws Exception {
         sh("printf 'a\\nready\\n' >log");
         assertThat(

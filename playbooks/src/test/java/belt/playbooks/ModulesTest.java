@@ -450,6 +450,12 @@ class ModulesTest {
     }
 
     @Test
+    void blanksBetweenTheNumbersOfAKernelValueDoNotCount() throws Exception {
+        node.answers("/proc/sys/net/ipv4/tcp_rmem", 0, "fnet.ipv4.tcp_rmem=1  2\nk1 2\n", "");
+        assertThat(play("sysctl: {name: net.ipv4.tcp_rmem, value: '1  2'}").nothingToDo()).isTrue();
+    }
+
+    @Test
     void fileSystemsAreMountedAndWrittenDown() throws Exception {
         node.files.put(
                 "/etc/fstab", new Entry("file", 0644, "root:root", "# mine\n/dev/a /a ext4 ro\n"));
