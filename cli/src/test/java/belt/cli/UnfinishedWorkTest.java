@@ -134,6 +134,29 @@ class UnfinishedWorkTest {
     }
 
     @Test
+    void aRepeatedCreateCorrectsALoginThatNeverWorked() throws IOException {
+        Path bundles = Files.createDirectory(folder.resolve("world/bundle"));
+        Files.writeString(bundles.resolve("beltd-0.1.0-linux-amd64.tar.gz"), "never sent");
+        run.belt(0, "cluster", "new", "--driver", "generic", "office");
+        run.belt(0, "use", "office");
+        for (String user : List.of("wrong", "right")) {
+            run.belt(
+                    7,
+                    "create",
+                    "-y",
+                    "--timeout",
+                    "1s",
+                    "any",
+                    "s1",
+                    "--define",
+                    "address=127.0.0.1:1",
+                    "--define",
+                    "ssh-user=" + user);
+            assertThat(run.err).contains("s1 (" + user + "@127.0.0.1:1) does not answer");
+        }
+    }
+
+    @Test
     void aManagerOutOfReachIsNotDemoted() {
         world.api().threeManagers();
         run.belt(7, "manager", "upgrade", "-y", "--timeout", "1s", "node2");
@@ -149,7 +172,7 @@ class UnfinishedWorkTest {
         world.api().loseNode2("off");
         assertThat(run.run("node", "upgrade", "-y", "--reboot", "--timeout", "1s", "node2"))
                 .isNotZero();
-        assertThat(run.err).contains("node2 is drained for now: belt node upgrade node2 goes on");
+        assertThat(run.err).contains("node2 is drained for now: the same command goes on");
     }
 
     @Test

@@ -6,6 +6,7 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.StopRequest;
 import belt.provision.ssh.ExecResult;
+import belt.provision.ssh.Reboot;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
 import belt.provision.ssh.connect.SshTarget;
@@ -22,10 +23,6 @@ import org.jspecify.annotations.Nullable;
 /// A node over SSH. It logs in when it is first needed, and again after a restart.
 final class SshNode implements NodeConnection {
     private static final Duration PAUSE = Duration.ofSeconds(1);
-
-    /// Differs after a restart, also on a host that shares its kernel with others.
-    private static final RemoteCommand BOOT =
-            RemoteCommand.of("cat /proc/sys/kernel/random/boot_id; cut -d' ' -f22 /proc/1/stat");
 
     /// What a shell prints before the first script.
     private static final String FIRST = "#0\n";
@@ -210,39 +207,15 @@ final class SshNode implements NodeConnection {
 
     @Override
     public void reboot(Duration limit, StopRequest stop) throws InterruptedException {
-        String before = session().run(BOOT).stdout();
-        try {
-            session().run(RemoteCommand.of("systemctl reboot 2>/dev/null || reboot").root());
-        } catch (BeltException.Unreachable _) {
-            // it went down before it could answer
-        }
-        boolean back =
-                Deadline.in(limit)
-                        .await(
-                                PAUSE,
-                                () -> {
-                                    stop.check();
-                                    return isBack(before);
-                                });
-        if (!back) {
-            throw new BeltException.OperationFailed(
-                    PlaybookProblem.TASK_FAILED,
-                    target().node() + ": did not come back within " + limit.toSeconds() + " s");
-        }
-    }
-
-    private boolean isBack(String before) throws InterruptedException {
-        try {
-            SshSession next = login.connect(given);
-            if (next.run(BOOT).stdout().equals(before)) {
-                next.close();
-                return false;
-            }
-            replace(next);
-            return true;
-        } catch (BeltException.Unreachable | BeltException.Refused _) {
-            return false; // sshd refuses logins while the host starts or stops
-        }
+        replace(
+                Reboot.run(session(), () -> login.connect(given), limit, stop)
+                        .orElseThrow(() ->
+                                new BeltException.OperationFailed(
+                                        PlaybookProblem.TASK_FAILED,
+                                        target().node()
+                                                + ": did not come back within "
+                                                + limit.toSeconds()
+                                                + " s")));
     }
 
     @Override

@@ -19,7 +19,8 @@ import java.util.function.UnaryOperator;
 ///
 /// @param apis its machines' APIs
 public record OperationRecords(Apis apis) {
-    /// Begins a record. An interrupted one of the same command is continued under its number.
+    /// Begins a record. An interrupted one of the same command is continued under its number; so is one of the same operator that still seems to
+    /// run, since the caller holds the lock that it had.
     ClusterOperation begin(String command, String who, Instant now) throws InterruptedException {
         var begun = new AtomicReference<ClusterOperation>();
         change(spec -> {
@@ -28,7 +29,9 @@ public record OperationRecords(Apis apis) {
                     present.stream().mapToInt(each -> Integer.parseInt(each.id())).max().orElse(0);
             String id = Integer.toString(last + 1);
             for (ClusterOperation each : present) {
-                if (each.command().equals(command) && each.at(now).state() == State.INTERRUPTED) {
+                if (each.command().equals(command)
+                        && (each.at(now).state() == State.INTERRUPTED
+                                || (each.state().active() && each.who().equals(who)))) {
                     id = each.id();
                 } else if (each.isOver(now)) {
                     spec.remove("Labels", each.label());

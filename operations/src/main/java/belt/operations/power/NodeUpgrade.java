@@ -7,7 +7,6 @@ import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
-import belt.operations.machine.MachineOperations;
 import belt.operations.power.NodeUpgradePlan.Scope;
 import belt.operations.power.NodeUpgradePlan.Step;
 import belt.operations.ssh.ClusterSsh;
@@ -67,7 +66,7 @@ public record NodeUpgrade(
         List<Machine> rebooting = machines(steps, reboots);
         if (!rebooting.isEmpty()) {
             rebooting.forEach(machine -> progress.state(machine.name(), "rebooting"));
-            ResizeRun.keep(new MachineOperations(clusterContext, stage).restart(rebooting), failed);
+            ResizeRun.keep(new Reboots(clusterContext, stage).run(rebooting), failed);
         }
         List<Machine> all =
                 steps.stream()
@@ -162,9 +161,9 @@ public record NodeUpgrade(
                 .warn(
                         String.join(", ", names)
                                 + (names.size() == 1 ? " is" : " are")
-                                + " drained for now: belt node upgrade "
+                                + " drained for now: the same command goes on; belt node upgrade "
                                 + String.join(" ", names)
-                                + " goes on, and lets tasks come back");
+                                + " alone lets tasks come back");
     }
 
     private List<Machine> machines(List<Step> steps, Set<String> names) {

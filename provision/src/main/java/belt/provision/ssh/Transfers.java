@@ -157,7 +157,8 @@ final class Transfers {
             throw new BeltException.OperationFailed(
                             SshProblem.TRANSFER_FAILED,
                             session.target().node() + ": cannot write " + upload.path())
-                    .withDetail(String.join(" · ", result.lastLines(2)));
+                    .withDetail(String.join(" · ", result.lastLines(2)))
+                    .withRemedy("belt ssh " + session.target().node() + " df -h");
         }
     }
 
