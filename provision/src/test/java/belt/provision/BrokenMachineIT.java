@@ -134,10 +134,10 @@ class BrokenMachineIT {
                         .contains("net.core.somaxconn = 4096\n");
                 assertThat(tuning(session, profile).lines()).containsExactly("t1: nothing to do");
 
-                run(session, KernelTuning.revert("t1", facts(session, profile)));
+                run(session, KernelTuning.revert("t1", facts(session)));
 
                 assertThat(sh(session, "cat /proc/sys/net/core/somaxconn")).isEqualTo("100\n");
-                assertThat(KernelTuning.revert("t1", facts(session, profile)).isEmpty()).isTrue();
+                assertThat(KernelTuning.revert("t1", facts(session)).isEmpty()).isTrue();
                 assertThat(tuning(session, profile).isEmpty()).isFalse();
             }
         }
@@ -145,12 +145,11 @@ class BrokenMachineIT {
 
     private static Plan tuning(SshSession session, SysctlProfile profile)
             throws InterruptedException {
-        return KernelTuning.plan("t1", facts(session, profile), profile, new NodeFileRenderer());
+        return KernelTuning.plan("t1", facts(session), profile, new NodeFileRenderer());
     }
 
-    private static HostFacts facts(SshSession session, SysctlProfile profile)
-            throws InterruptedException {
-        return new FactsReader(InstantSource.system()).read(session, KernelTuning.request(profile));
+    private static HostFacts facts(SshSession session) throws InterruptedException {
+        return new FactsReader(InstantSource.system()).read(session, KernelTuning.request());
     }
 
     private static void run(SshSession session, Plan plan) throws InterruptedException {
