@@ -21,7 +21,7 @@ class GoTimeTest {
     void everyTimeIsWrittenAsTheJdkDoes() {
         var random = new SplittableRandom(1);
         for (int i = 0; i < 10_000; i++) {
-            int step = (int) Math.pow(10, random.nextInt(10));
+            long step = (long) Math.pow(10, random.nextInt(10));
             Instant time =
                     Instant.ofEpochSecond(
                             random.nextLong(-1_000_000_000L, 253_402_300_800L),
