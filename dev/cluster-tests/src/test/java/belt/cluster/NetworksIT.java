@@ -357,10 +357,27 @@ class NetworksIT {
 
         Operator.Result pinned = operator.belt("node", "upgrade", "-y", "--reboot", "worker1");
         assertThat(pinned.code()).isEqualTo(10);
-        assertThat(pinned.err()).contains("tasks of shop_db cannot run elsewhere");
+        assertThat(pinned.err()).contains("service shop_db can run on no other node");
         assertThat(specOf("worker1")).isEqualTo("ready active map[]\n");
+
+        // that other constraints leave no node shows only when the task has nowhere to go
+        operator.belt("node", "update", "--label-add", "disk=fast", "worker2").succeeds();
+        operator.belt(
+                        "service",
+                        "create",
+                        "--name",
+                        "choosy",
+                        "--constraint",
+                        "node.labels.disk==fast",
+                        "hello")
+                .succeeds();
+        Operator.Result stuck = operator.belt("node", "upgrade", "-y", "--reboot", "worker2");
+        assertThat(stuck.code()).isEqualTo(10);
+        assertThat(stuck.err()).contains("tasks of choosy cannot run elsewhere");
         Operator.eventually(
-                "the task runs again", () -> replicas().getOrDefault("shop_db", "").equals("1/1"));
+                "the task runs again", () -> replicas().getOrDefault("choosy", "").equals("1/1"));
+        operator.belt("service", "rm", "-y", "choosy").succeeds();
+        operator.belt("node", "update", "--label-rm", "disk", "worker2").succeeds();
     }
 
     private String specOf(String node) {
