@@ -9,6 +9,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Semaphore;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
@@ -27,6 +28,10 @@ public final class ClusterCa {
             List.of(KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth);
 
     private final X509Certificate root;
+
+    /// Hundreds of joining nodes wait here, and not in the scheduler's queue in front of operators' requests.
+    private final Semaphore signing =
+            new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
     /// Exactly one of the two is present.
     private final @Nullable Authority authority;
@@ -152,7 +157,12 @@ public final class ClusterCa {
     public IssuedCertificate sign(
             String requestPem, Member member, List<String> addresses, Duration validity) {
         if (external == null) {
-            return issue(SigningRequest.requireKey(requestPem), member, addresses, validity);
+            signing.acquireUninterruptibly();
+            try {
+                return issue(SigningRequest.requireKey(requestPem), member, addresses, validity);
+            } finally {
+                signing.release();
+            }
         }
         IssuedCertificate issued = external.issue(requestPem, member, names(member, addresses));
         return new IssuedCertificate(issued.pem() + intermediates, issued.notAfter());
