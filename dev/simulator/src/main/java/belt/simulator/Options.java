@@ -45,7 +45,7 @@ public record Options(
               --tasks N        tasks of a deployment (10000)
               --warmups N      deployments after the cold one that are not counted (2)
               --rounds N       deployments that are counted; the median is reported (3)
-              --joining        measure only how the nodes join, 500 at a time
+              --joining        measure only how the nodes join, with a line for every 500
               --fail-over      kill the leader of three managers in each round, and measure the recovery
               --scaling        compare 2,000 with 20,000 tasks and 100 with 2,000 agents instead
               --idle SECONDS   how long to look at the idle cluster (10)
