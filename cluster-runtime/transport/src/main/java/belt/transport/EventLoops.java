@@ -93,6 +93,9 @@ public final class EventLoops implements AutoCloseable {
     /// Ends the threads and with them every stream; waits two seconds at most.
     @Override
     public void close() {
-        group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
+        // without a quiet period, a loop that is running tasks ends before it has closed its
+        // channels
+        group.shutdownGracefully(10, 1_000, TimeUnit.MILLISECONDS)
+                .awaitUninterruptibly(2, TimeUnit.SECONDS);
     }
 }
