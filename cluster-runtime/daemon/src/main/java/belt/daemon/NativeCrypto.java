@@ -5,7 +5,7 @@ import org.conscrypt.Conscrypt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Registers BoringSSL's signatures, which `belt.pki` uses when they are there. As the last provider, so that nothing
+/// Registers BoringSSL's signatures and ciphers, which `belt.pki` uses when they are there. As the last provider, so that nothing
 /// else changes. Public for the simulator.
 public final class NativeCrypto {
     private static final Logger LOG = LoggerFactory.getLogger(NativeCrypto.class);

@@ -17,6 +17,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -53,12 +55,20 @@ final class Authority {
     private static final Duration ROOT_VALIDITY = Duration.ofDays(7_300);
     private static final int SERIAL_BITS = 127;
 
+    private static final Extension LEAF_USAGE =
+            extension(
+                    Extension.keyUsage,
+                    true,
+                    new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment));
+    private static final Extension NOT_A_CA =
+            extension(Extension.basicConstraints, true, new BasicConstraints(false));
+
     private final X509Certificate certificate;
     private final PrivateKey key;
     private final PrivateKey signingKey;
     private final InstantSource clock;
     private final X500Name issuer;
-    private final AuthorityKeyIdentifier keyIdentifier;
+    private final Extension keyIdentifier;
     private final SecureRandom random = new SecureRandom();
 
     Authority(X509Certificate certificate, PrivateKey key, InstantSource clock) {
@@ -68,7 +78,10 @@ final class Authority {
         this.clock = clock;
         this.issuer = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
         this.keyIdentifier =
-                new AuthorityKeyIdentifier(keyIdentifier(certificate).getKeyIdentifier());
+                extension(
+                        Extension.authorityKeyIdentifier,
+                        false,
+                        new AuthorityKeyIdentifier(keyIdentifier(certificate).getKeyIdentifier()));
     }
 
     static Authority create(String commonName, InstantSource clock) {
@@ -130,7 +143,7 @@ final class Authority {
                         SubjectPublicKeyInfo.getInstance(other.getPublicKey().getEncoded()));
         try {
             addCaExtensions(builder, keyIdentifier(other));
-            builder.addExtension(Extension.authorityKeyIdentifier, false, keyIdentifier);
+            builder.addExtension(keyIdentifier);
         } catch (IOException e) {
             throw new BeltException.Bug("cannot lay out a cross-signed certificate", e);
         }
@@ -155,7 +168,8 @@ final class Authority {
         } catch (IOException e) {
             throw new BeltException.Bug("cannot lay out a certificate", e);
         }
-        return new IssuedCertificate(Pem.block("CERTIFICATE", signed(builder, signingKey)), until);
+        return new IssuedCertificate(
+                Pem.block("CERTIFICATE", signed(builder, signingKey)), until, owner);
     }
 
     /// A request to certify this authority's key, in PEM.
@@ -203,16 +217,13 @@ final class Authority {
 
     private void addLeafExtensions(X509v3CertificateBuilder builder, Content content)
             throws IOException {
-        builder.addExtension(
-                Extension.keyUsage,
-                true,
-                new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment));
+        builder.addExtension(LEAF_USAGE);
         builder.addExtension(
                 Extension.extendedKeyUsage,
                 false,
                 new ExtendedKeyUsage(content.purposes().toArray(KeyPurposeId[]::new)));
-        builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
-        builder.addExtension(Extension.authorityKeyIdentifier, false, keyIdentifier);
+        builder.addExtension(NOT_A_CA);
+        builder.addExtension(keyIdentifier);
         var names =
                 content.names().stream()
                         .distinct()
@@ -220,6 +231,15 @@ final class Authority {
                         .toArray(GeneralName[]::new);
         if (names.length > 0) {
             builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
+        }
+    }
+
+    private static Extension extension(
+            ASN1ObjectIdentifier id, boolean critical, ASN1Encodable value) {
+        try {
+            return Extension.create(id, critical, value);
+        } catch (IOException e) {
+            throw new BeltException.Bug("cannot encode extension " + id, e);
         }
     }
 

@@ -28,6 +28,7 @@ public final class ClusterCa {
             List.of(KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth);
 
     private final X509Certificate root;
+    private final String rootPem;
 
     /// Hundreds of joining nodes wait here, and not in the scheduler's queue in front of operators' requests.
     private final Semaphore signing =
@@ -55,6 +56,7 @@ public final class ClusterCa {
             String formerRootPem,
             String intermediates) {
         this.root = root;
+        this.rootPem = Pem.of(root);
         this.external = external;
         this.authority = authority;
         this.formerRootPem = formerRootPem;
@@ -116,13 +118,13 @@ public final class ClusterCa {
 
     /// The root in the exact form that is served, stored, and hashed into join tokens.
     public String rootPem() {
-        return Pem.of(root);
+        return rootPem;
     }
 
     /// The roots that a node with a certificate of this CA trusts: while it replaces another one, that one's root comes
     /// first.
     public String trustedPem() {
-        return formerRootPem + rootPem();
+        return formerRootPem + rootPem;
     }
 
     /// The signing key, for the replicated state.
@@ -147,7 +149,7 @@ public final class ClusterCa {
                                 key,
                                 new Authority.Content(subject, names(member, addresses), PURPOSES),
                                 validity);
-        return new IssuedCertificate(issued.pem() + intermediates, issued.notAfter());
+        return issued.followedBy(intermediates);
     }
 
     /// Signs a node's request: its key, with the given name and role. Everything else in the request is ignored.
@@ -165,7 +167,7 @@ public final class ClusterCa {
             }
         }
         IssuedCertificate issued = external.issue(requestPem, member, names(member, addresses));
-        return new IssuedCertificate(issued.pem() + intermediates, issued.notAfter());
+        return issued.followedBy(intermediates);
     }
 
     /// Checks a request without signing it, so that a bad one is refused before anything is stored.

@@ -5,6 +5,7 @@ import belt.core.Bytes;
 import belt.core.Secret;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.Provider;
 import java.security.SecureRandom;
 import java.util.Base64;
 import javax.crypto.Cipher;
@@ -18,6 +19,9 @@ public final class DataKey {
     private static final int KEY_BYTES = 32;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
+
+    /// The native provider copies its input and output, which a snapshot is too large for.
+    private static final int MAX_NATIVE_BYTES = 4 << 20;
 
     private final Secret text;
     private final SecretKeySpec key;
@@ -54,7 +58,7 @@ public final class DataKey {
         byte[] sealed = new byte[NONCE_BYTES + plain.length + TAG_BITS / 8];
         System.arraycopy(nonce, 0, sealed, 0, NONCE_BYTES);
         try {
-            Cipher cipher = cipher(Cipher.ENCRYPT_MODE, nonce, owner);
+            Cipher cipher = cipher(Cipher.ENCRYPT_MODE, nonce, owner, plain.length);
             cipher.doFinal(plain, 0, plain.length, sealed, NONCE_BYTES);
         } catch (GeneralSecurityException e) {
             throw new BeltException.Bug("content of " + owner + " cannot be encrypted", e);
@@ -68,7 +72,7 @@ public final class DataKey {
     public Bytes open(Bytes sealed, String owner) {
         byte[] all = sealed.toArray();
         try {
-            Cipher cipher = cipher(Cipher.DECRYPT_MODE, all, owner);
+            Cipher cipher = cipher(Cipher.DECRYPT_MODE, all, owner, all.length);
             return Bytes.of(cipher.doFinal(all, NONCE_BYTES, all.length - NONCE_BYTES));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new BeltException.OperationFailed(
@@ -78,8 +82,12 @@ public final class DataKey {
         }
     }
 
-    private Cipher cipher(int mode, byte[] nonce, String owner) throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance(CIPHER);
+    private Cipher cipher(int mode, byte[] nonce, String owner, int length)
+            throws GeneralSecurityException {
+        Provider fast =
+                length <= MAX_NATIVE_BYTES ? CryptoProvider.findNative().orElse(null) : null;
+        Cipher cipher =
+                fast == null ? Cipher.getInstance(CIPHER) : Cipher.getInstance(CIPHER, fast);
         cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
         cipher.updateAAD(owner.getBytes(StandardCharsets.UTF_8));
         return cipher;

@@ -9,29 +9,28 @@ import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.Provider;
 import java.security.PublicKey;
-import java.security.Security;
 import java.security.Signature;
 import java.security.SignatureException;
 import java.security.interfaces.ECPrivateKey;
 import java.security.spec.ECGenParameterSpec;
+import java.security.spec.X509EncodedKeySpec;
 import java.util.Optional;
 
 /// ECDSA with SHA-256 on P-256. It uses BoringSSL if the process has registered Conscrypt, as `beltd` does: that is ten
 /// times as fast as the JDK, from the first signature on. Otherwise it uses the JDK.
 final class Ecdsa {
     static final String ALGORITHM = "SHA256withECDSA";
-    private static final String NATIVE = "Conscrypt";
 
     private Ecdsa() {}
 
     /// The name of the native provider, if it is registered.
     static Optional<String> nativeProvider() {
-        return Optional.ofNullable(Security.getProvider(NATIVE)).map(Provider::getName);
+        return CryptoProvider.findNative().map(Provider::getName);
     }
 
     static KeyPair newKeyPair() {
         try {
-            Provider fast = Security.getProvider(NATIVE);
+            Provider fast = CryptoProvider.findNative().orElse(null);
             var generator =
                     fast == null
                             ? KeyPairGenerator.getInstance("EC")
@@ -43,9 +42,18 @@ final class Ecdsa {
         }
     }
 
+    /// Reads a public key with the provider that verifies, which would otherwise convert it for each signature.
+    ///
+    /// @param encoded a SubjectPublicKeyInfo
+    static PublicKey publicKey(byte[] encoded) throws GeneralSecurityException {
+        Provider fast = CryptoProvider.findNative().orElse(null);
+        var keys = fast == null ? KeyFactory.getInstance("EC") : KeyFactory.getInstance("EC", fast);
+        return keys.generatePublic(new X509EncodedKeySpec(encoded));
+    }
+
     /// The key in the form of the provider that signs, which would otherwise convert it for each signature.
     static PrivateKey prepared(PrivateKey key) {
-        Provider fast = Security.getProvider(NATIVE);
+        Provider fast = CryptoProvider.findNative().orElse(null);
         if (fast == null || !(key instanceof ECPrivateKey)) {
             return key;
         }
@@ -77,7 +85,7 @@ final class Ecdsa {
 
     private static Signature signature() {
         try {
-            Provider fast = Security.getProvider(NATIVE);
+            Provider fast = CryptoProvider.findNative().orElse(null);
             return fast == null
                     ? Signature.getInstance(ALGORITHM)
                     : Signature.getInstance(ALGORITHM, fast);

@@ -25,7 +25,7 @@ record ExternalAuthority(X509Certificate root, ExternalSigner signer, InstantSou
         if (!names(leaf, member)) {
             throw unusable("it names " + leaf.getSubjectX500Principal());
         }
-        return new IssuedCertificate(Pem.of(leaf), leaf.getNotAfter().toInstant());
+        return new IssuedCertificate(Pem.of(leaf), leaf.getNotAfter().toInstant(), key);
     }
 
     private static boolean names(X509Certificate leaf, Member member) {

@@ -6,6 +6,7 @@ import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -69,7 +70,9 @@ public record FormerIdentity(
         try {
             var chain = Pem.certificates(certificate);
             var leaf = chain.getFirst();
-            if (!leaf.getPublicKey().equals(SigningRequest.requireKey(request))) {
+            if (!Arrays.equals(
+                    leaf.getPublicKey().getEncoded(),
+                    SigningRequest.requireKey(request).getEncoded())) {
                 return Optional.empty();
             }
             SignedPath.require(

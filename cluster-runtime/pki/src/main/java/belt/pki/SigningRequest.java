@@ -4,16 +4,16 @@ import belt.core.BeltException;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
-import java.security.interfaces.ECPublicKey;
 import java.util.List;
 import org.bouncycastle.asn1.ASN1Encoding;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.crypto.util.PublicKeyFactory;
 import org.bouncycastle.operator.DefaultDigestAlgorithmIdentifierFinder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.bc.BcECContentVerifierProviderBuilder;
+import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 import org.bouncycastle.pkcs.PKCSException;
-import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a received certificate request. Only its public key is used: a sender that could choose the subject could make
@@ -22,7 +22,12 @@ final class SigningRequest {
     /// A P-256 request has about 300 bytes; the rest is room for attributes, which are ignored.
     private static final int LONGEST = 8 * 1024;
 
-    private static final int P256_BITS = 256;
+    private static final AlgorithmIdentifier P256 =
+            new AlgorithmIdentifier(
+                    X9ObjectIdentifiers.id_ecPublicKey, X9ObjectIdentifiers.prime256v1);
+
+    /// The first byte of a point with both coordinates. BoringSSL reads compressed ones too, the JDK does not.
+    private static final byte UNCOMPRESSED = 4;
 
     private SigningRequest() {}
 
@@ -38,12 +43,15 @@ final class SigningRequest {
             if (blocks.size() != 1) {
                 throw rejected("it holds " + blocks.size() + " requests, not one", null);
             }
-            var request = new JcaPKCS10CertificationRequest(blocks.getFirst());
-            var key = request.getPublicKey();
-            if (!(key instanceof ECPublicKey ec)
-                    || ec.getParams().getOrder().bitLength() != P256_BITS) {
+            var request = new PKCS10CertificationRequest(blocks.getFirst());
+            var info = request.getSubjectPublicKeyInfo();
+            if (!info.getAlgorithm().equals(P256)) {
                 throw rejected("its key is not a P-256 key", null);
             }
+            if (info.getPublicKeyData().getOctets()[0] != UNCOMPRESSED) {
+                throw rejected("its key is compressed", null);
+            }
+            PublicKey key = Ecdsa.publicKey(info.getEncoded(ASN1Encoding.DER));
             if (!signed(request, key)) {
                 throw rejected("its signature is not by its own key", null);
             }
@@ -58,7 +66,7 @@ final class SigningRequest {
     }
 
     /// Requests signed with another digest than SHA-256 are checked by BouncyCastle.
-    private static boolean signed(JcaPKCS10CertificationRequest request, PublicKey key)
+    private static boolean signed(PKCS10CertificationRequest request, PublicKey key)
             throws IOException, GeneralSecurityException, OperatorCreationException, PKCSException {
         if (request.getSignatureAlgorithm()
                 .getAlgorithm()

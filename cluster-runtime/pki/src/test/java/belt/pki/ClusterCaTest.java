@@ -6,11 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.core.BeltException;
 import belt.core.RandomId;
 import belt.core.Secret;
+import java.security.KeyPairGenerator;
 import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.pkcs.PKCS10CertificationRequestBuilder;
 import org.junit.jupiter.api.Test;
 
 class ClusterCaTest {
@@ -118,6 +124,32 @@ class ClusterCaTest {
                 PkiProblem.REQUEST_REJECTED,
                 () -> ClusterCa.requireRequest(request.pem() + request.pem()));
         ClusterCa.requireRequest(request.pem());
+    }
+
+    @Test
+    void refusesAKeyOfAnotherCurve() throws Exception {
+        var generator = KeyPairGenerator.getInstance("EC", "SunEC");
+        generator.initialize(new ECGenParameterSpec("secp384r1"));
+        String other = CertificateRequest.of(generator.generateKeyPair()).pem();
+        assertThatThrownBy(() -> ClusterCa.requireRequest(other))
+                .hasMessageContaining("not a P-256 key");
+    }
+
+    /// Nodes could not read its certificate.
+    @Test
+    void refusesACompressedKey() throws Exception {
+        var whole = SubjectPublicKeyInfo.getInstance(request.publicKey().getEncoded());
+        byte[] point = whole.getPublicKeyData().getOctets();
+        byte[] compressed = Arrays.copyOf(point, 33);
+        compressed[0] = (byte) (2 + (point[64] & 1));
+        byte[] der =
+                new PKCS10CertificationRequestBuilder(
+                                new X500Name("CN=node"),
+                                new SubjectPublicKeyInfo(whole.getAlgorithm(), compressed))
+                        .build(new EcdsaSigner(request.privateKey()))
+                        .getEncoded();
+        assertThatThrownBy(() -> ClusterCa.requireRequest(Pem.block("CERTIFICATE REQUEST", der)))
+                .hasMessageContaining("compressed");
     }
 
     @Test

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Registers BoringSSL's signatures for the tests of a class, as `beltd` does.
+/// Registers BoringSSL for the tests of a class, as `beltd` does.
 final class NativeProvider implements BeforeAllCallback, AfterAllCallback {
     @Override
     public void beforeAll(ExtensionContext context) {

@@ -15,7 +15,6 @@ import belt.model.NodeId;
 import belt.model.NodeState;
 import belt.model.Role;
 import belt.pki.FormerIdentity;
-import belt.pki.IssuedCertificate;
 import belt.pki.JoinToken;
 import belt.store.Action;
 import belt.store.Proposer;
@@ -77,7 +76,7 @@ public final class CaServer {
     /// Answers an unauthenticated peer that requests to join; only on the leader.
     ///
     /// @param remoteAddress the remote address of the peer's stream, for the log
-    public CompletableFuture<Message> join(Message.JoinRequest request, String remoteAddress) {
+    public CompletableFuture<JoinAnswer> join(Message.JoinRequest request, String remoteAddress) {
         Cluster cluster = findCluster().orElse(null);
         if (cluster == null) {
             return done(new Message.Refusal("not-ready", "this node is not a swarm manager"));
@@ -109,7 +108,7 @@ public final class CaServer {
         return done(new Message.Refusal("bad-token", NEEDS_TOKEN));
     }
 
-    private CompletableFuture<Message> letIn(
+    private CompletableFuture<JoinAnswer> letIn(
             Cluster cluster, Role role, Message.JoinRequest request) {
         Optional<Node> former = findFormer(cluster, request);
         if (former.isPresent() && !isWorker(former.get())) {
@@ -120,14 +119,13 @@ public final class CaServer {
                                     "busy", "its former membership as a manager is being removed"));
         }
         NodeId id = former.map(Node::id).orElseGet(() -> new NodeId(RandomId.next()));
-        IssuedCertificate issued;
-        try {
-            // signed before it is stored: on this thread, one per joining node, and not on the one
-            // that completes all proposals of an entry sequentially
-            issued =
-                    certificateSigner.sign(cluster, role, id, request.request(), request.address());
-        } catch (BeltException e) {
-            return done(CertificateSigner.refusal(e));
+        // signed before it is stored: on this thread, one per joining node, and not on the one that
+        // completes all proposals of an entry sequentially
+        JoinAnswer answer =
+                certificateSigner.admit(
+                        cluster, role, id, request, managers.managers(), logKey.apply(role));
+        if (answer instanceof JoinAnswer.NotAdmitted) {
+            return CompletableFuture.completedFuture(answer);
         }
         Action entry =
                 former.map(node ->
@@ -153,16 +151,10 @@ public final class CaServer {
                                         request.hostname(),
                                         request.address(),
                                         role);
-                                yield new Message.JoinReply(
-                                        id,
-                                        cluster.id(),
-                                        role,
-                                        issued.pem(),
-                                        certificateSigner.trustedRoots(cluster),
-                                        managers.managers(),
-                                        logKey.apply(role));
+                                yield answer;
                             }
-                            case TxResult.Conflict(var what) -> new Message.Refusal("busy", what);
+                            case TxResult.Conflict(var what) ->
+                                    new JoinAnswer.NotAdmitted(new Message.Refusal("busy", what));
                         });
     }
 
@@ -256,7 +248,7 @@ public final class CaServer {
         return store.read(view -> Optional.ofNullable(view.cluster()));
     }
 
-    private static CompletableFuture<Message> done(Message message) {
-        return CompletableFuture.completedFuture(message);
+    private static CompletableFuture<JoinAnswer> done(Message message) {
+        return CompletableFuture.completedFuture(new JoinAnswer.NotAdmitted(message));
     }
 }

@@ -3,6 +3,7 @@ package belt.control.join;
 import belt.api.Message;
 import belt.control.ca.CaLoader;
 import belt.core.BeltException;
+import belt.core.Secret;
 import belt.model.Cluster;
 import belt.model.NodeDescription.TlsInfo;
 import belt.model.NodeId;
@@ -34,9 +35,42 @@ final class CertificateSigner {
         return ca(cluster)
                 .sign(
                         request,
-                        new Member(cluster.id().value(), certificateRole(role), id.value()),
+                        member(cluster, role, id),
                         List.of(address),
                         cluster.spec().nodeCertExpiry());
+    }
+
+    /// Signs the certificate of a joining node.
+    ///
+    /// @param managers for the reply
+    /// @param logKey for the reply
+    /// @return a refusal if it cannot be signed
+    JoinAnswer admit(
+            Cluster cluster,
+            Role role,
+            NodeId id,
+            Message.JoinRequest request,
+            List<Message.ManagerAddress> managers,
+            Secret logKey) {
+        try {
+            var issued = sign(cluster, role, id, request.request(), request.address());
+            var reply =
+                    new Message.JoinReply(
+                            id,
+                            cluster.id(),
+                            role,
+                            issued.pem(),
+                            trustedRoots(cluster),
+                            managers,
+                            logKey);
+            return new JoinAnswer.Admitted(reply, member(cluster, role, id), issued.key());
+        } catch (BeltException e) {
+            return new JoinAnswer.NotAdmitted(refusal(e));
+        }
+    }
+
+    private static Member member(Cluster cluster, Role role, NodeId id) {
+        return new Member(cluster.id().value(), certificateRole(role), id.value());
     }
 
     /// The role in the certificate for a node's role.
@@ -71,7 +105,7 @@ final class CertificateSigner {
     }
 
     /// The answer to a node whose certificate was not signed. It asks again if that was not its own fault.
-    static Message refusal(BeltException why) {
+    private static Message refusal(BeltException why) {
         return new Message.Refusal(
                 why instanceof BeltException.InvalidInput ? "refused" : "busy",
                 String.valueOf(why.getMessage()));

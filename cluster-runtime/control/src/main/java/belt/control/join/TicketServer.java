@@ -58,7 +58,7 @@ final class TicketServer {
     }
 
     /// @param from the source address of the joining node's connection
-    CompletableFuture<Message> redeem(
+    CompletableFuture<JoinAnswer> redeem(
             Cluster cluster, JoinTicket ticket, Message.JoinRequest request, String from) {
         String key;
         try {
@@ -88,7 +88,7 @@ final class TicketServer {
         return first(cluster, ticket, request, key, from);
     }
 
-    private CompletableFuture<Message> first(
+    private CompletableFuture<JoinAnswer> first(
             Cluster cluster,
             JoinTicket ticket,
             Message.JoinRequest request,
@@ -100,8 +100,8 @@ final class TicketServer {
                         ? JoiningNode.pending(id, request, cluster)
                         : JoiningNode.accepted(
                                 id, Role.WORKER, request, cluster, certificateSigner.tls(cluster));
-        Message answer = answer(cluster, node, request);
-        if (answer instanceof Message.Refusal) {
+        JoinAnswer answer = answer(cluster, node, request);
+        if (answer.message() instanceof Message.Refusal) {
             return done(answer);
         }
         var use = new JoinTicket.Use(request.hostname(), id, key, from);
@@ -125,7 +125,7 @@ final class TicketServer {
                         });
     }
 
-    private Message again(
+    private JoinAnswer again(
             Cluster cluster, JoinTicket.Use use, Message.JoinRequest request, String from) {
         return store.read(view -> view.node(use.node()))
                 .map(node -> answer(cluster, node, request))
@@ -136,33 +136,21 @@ final class TicketServer {
                                 "node " + use.node() + " was removed from the cluster"));
     }
 
-    private Message answer(Cluster cluster, Node node, Message.JoinRequest request) {
+    private JoinAnswer answer(Cluster cluster, Node node, Message.JoinRequest request) {
         if (node.membership() == Membership.PENDING) {
-            return new Message.JoinWaiting(node.id(), ASK_AGAIN);
+            return new JoinAnswer.NotAdmitted(new Message.JoinWaiting(node.id(), ASK_AGAIN));
         }
         Role role = node.spec().role();
-        try {
-            return new Message.JoinReply(
-                    node.id(),
-                    cluster.id(),
-                    role,
-                    certificateSigner
-                            .sign(cluster, role, node.id(), request.request(), request.address())
-                            .pem(),
-                    certificateSigner.trustedRoots(cluster),
-                    managers.managers(),
-                    logKey.apply(role));
-        } catch (BeltException e) {
-            return CertificateSigner.refusal(e);
-        }
+        return certificateSigner.admit(
+                cluster, role, node.id(), request, managers.managers(), logKey.apply(role));
     }
 
-    private static Message refused(Message.JoinRequest request, String from, String why) {
+    private static JoinAnswer refused(Message.JoinRequest request, String from, String why) {
         LOG.warn("rejected {} at {}: {}", request.hostname(), from, why);
-        return new Message.Refusal("bad-ticket", why);
+        return new JoinAnswer.NotAdmitted(new Message.Refusal("bad-ticket", why));
     }
 
-    private static CompletableFuture<Message> done(Message message) {
-        return CompletableFuture.completedFuture(message);
+    private static CompletableFuture<JoinAnswer> done(JoinAnswer answer) {
+        return CompletableFuture.completedFuture(answer);
     }
 }

@@ -107,7 +107,8 @@ class TicketTest {
                                 "",
                                 null),
                         FROM)
-                .join();
+                .join()
+                .message();
     }
 
     private Message ask(String name) {
@@ -133,18 +134,34 @@ class TicketTest {
         assertThat(store.<Integer>read(view -> view.nodes().size())).isEqualTo(2);
     }
 
+    /// The node's first session relies on these instead of the certificate.
+    @Test
+    void tellsWhomAndWhichKeyItHasCertified() {
+        give(Role.WORKER, "w1");
+        var request = CertificateRequest.create();
+        var admitted =
+                (JoinAnswer.Admitted) caServer.join(message("w1", request, "w1"), FROM).join();
+        var reply = admitted.message();
+        assertThat(admitted.member())
+                .isEqualTo(request.identity(reply.certificate(), reply.rootCertificate()).member());
+        assertThat(admitted.key().getEncoded()).isEqualTo(request.publicKey().getEncoded());
+    }
+
     @Test
     void storesANodeAsItIsGoingToReportItself() {
         give(Role.WORKER, "w1", "w2");
         var request = CertificateRequest.create();
-        var reply = (Message.JoinReply) caServer.join(message("w1", request, "w1"), FROM).join();
+        var reply =
+                (Message.JoinReply)
+                        caServer.join(message("w1", request, "w1"), FROM).join().message();
         var identity = request.identity(reply.certificate(), reply.rootCertificate());
         var tls = NodeDescription.TlsInfo.of(identity.rootPem(), identity.issuer());
         assertThat(described(reply)).isEqualTo(description("w1").withTls(tls));
         var other =
                 (Message.JoinReply)
                         caServer.join(message("w2", CertificateRequest.create(), "w3"), FROM)
-                                .join();
+                                .join()
+                                .message();
         assertThat(described(other).hostname()).as("the ticket's name").isEqualTo("w2");
     }
 
@@ -211,17 +228,18 @@ class TicketTest {
 
     private java.util.concurrent.CompletableFuture<Message> send(String name) {
         return caServer.join(
-                new Message.JoinRequest(
-                        Protocol.OLDEST,
-                        Protocol.VERSION,
-                        ticket.text(),
-                        CertificateRequest.create().pem(),
-                        name,
-                        FROM,
-                        Availability.ACTIVE,
-                        "",
-                        null),
-                FROM);
+                        new Message.JoinRequest(
+                                Protocol.OLDEST,
+                                Protocol.VERSION,
+                                ticket.text(),
+                                CertificateRequest.create().pem(),
+                                name,
+                                FROM,
+                                Availability.ACTIVE,
+                                "",
+                                null),
+                        FROM)
+                .thenApply(JoinAnswer::message);
     }
 
     @Test

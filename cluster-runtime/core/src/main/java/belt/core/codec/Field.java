@@ -99,12 +99,15 @@ final class Field {
                     form.write(out, element);
                 }
             }
-            case MAP ->
-                    ((Map<?, ?>) value)
-                            .entrySet().stream()
-                                    .sorted((a, b) ->
-                                            a.getKey().toString().compareTo(b.getKey().toString()))
-                                    .forEach(entry -> writeEntry(out, entry));
+            case MAP -> writeMap(out, (Map<?, ?>) value);
+        }
+    }
+
+    private void writeMap(WireWriter out, Map<?, ?> map) {
+        if (!map.isEmpty()) {
+            map.entrySet().stream()
+                    .sorted((a, b) -> a.getKey().toString().compareTo(b.getKey().toString()))
+                    .forEach(entry -> writeEntry(out, entry));
         }
     }
 

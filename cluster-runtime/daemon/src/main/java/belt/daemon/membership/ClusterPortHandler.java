@@ -4,6 +4,7 @@ import belt.api.Message;
 import belt.api.MessageCodec;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.control.join.CaServer;
+import belt.control.join.JoinAnswer;
 import belt.core.codec.MalformedException;
 import belt.daemon.stream.StreamLink;
 import belt.model.NodeId;
@@ -130,12 +131,12 @@ public final class ClusterPortHandler implements StreamListener {
     }
 
     /// Lets a node that was accepted continue on its stream, if it proves its key.
-    private Message challenged(Stream stream, Message answer) {
-        if (!(answer instanceof Message.JoinReply reply)) {
-            return answer;
+    private Message challenged(Stream stream, JoinAnswer answer) {
+        if (!(answer instanceof JoinAnswer.Admitted(var reply, var member, var key))) {
+            return answer.message();
         }
         var challenge = Challenge.create();
-        newcomers.put(stream, new Newcomer(reply.certificate(), challenge));
+        newcomers.put(stream, new Newcomer(member, key, challenge));
         if (!stream.isOpen()) { // and `onClose` has perhaps returned already
             newcomers.remove(stream);
         }
