@@ -54,6 +54,10 @@ public final class TrimJars {
         if (name.matches("META-INF/[^/]+\\.(SF|RSA|DSA|EC)")) {
             return false;
         }
+        // nothing uses BouncyCastle's provider, which the JDK would create while it looks for one of its own: 0.2 s
+        if (name.equals("META-INF/services/java.security.Provider")) {
+            return false;
+        }
         if (NATIVE.stream().noneMatch(name::endsWith)) {
             return true;
         }

@@ -1,28 +1,15 @@
 package belt.daemon;
 
-import belt.agent.describe.HostResources;
 import belt.core.BeltException;
 import belt.core.Secret;
-import belt.daemon.api.DaemonLogs;
-import belt.daemon.api.DaemonMetrics;
-import belt.daemon.api.DaemonNetworks;
-import belt.daemon.api.DaemonNode;
-import belt.daemon.api.ForwardingTls;
 import belt.daemon.config.BuildVersion;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.DaemonProblem;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
 import belt.daemon.membership.TicketedJoin;
-import belt.http.DockerApi;
-import belt.http.relay.Engine;
-import belt.http.relay.LeaderForwarder;
-import belt.http.server.ApiHandler;
 import belt.http.server.ApiServer;
 import belt.http.server.Listener;
-import belt.http.swarm.ClusterNetworks;
-import belt.http.swarm.OwnInfo;
-import belt.overlay.diagnosis.NodeDiagnosis;
 import belt.pki.ApiClientCheck;
 import belt.pki.CheckingTrustManager;
 import belt.pki.Credentials;
@@ -39,7 +26,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,10 +37,6 @@ import org.slf4j.LoggerFactory;
 /// A running daemon: creates its parts, connects them, and stops them in reverse order.
 final class Daemon implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
-    private static final Duration HEAD_TIME = Duration.ofSeconds(20);
-
-    /// How long requests wait for a new leader; an election takes one or two seconds.
-    private static final Duration ELECTION = Duration.ofSeconds(10);
 
     private final DaemonConfig config;
     private final InstantSource clock = Clock.systemUTC();
@@ -85,7 +67,15 @@ final class Daemon implements AutoCloseable {
                 node.worker()
                         .ifPresent(role -> role.reconnect("the node's description has changed")));
         SocketGroup.ensure();
-        this.api = ApiServer.start(listeners(), "Docker/28.5.2", HEAD_TIME, handler());
+        this.api =
+                new DaemonApi(addresses, identity, runtime, node, clock)
+                        .start(
+                                listeners(),
+                                work ->
+                                        background.add(
+                                                Thread.ofVirtual()
+                                                        .name("api background")
+                                                        .start(work)));
         if (dockerSocket != null) {
             dockerSocket.keep();
         }
@@ -181,43 +171,6 @@ final class Daemon implements AutoCloseable {
                     "TLS files in " + config.tlsDir() + " cannot be read: " + e.getMessage(),
                     e);
         }
-    }
-
-    private ApiHandler handler() {
-        var engine = config.engine().map(Engine::at).orElseGet(Engine::none);
-        var resources = HostResources.own().read();
-        var own =
-                new OwnInfo(
-                        runtime.hostname(),
-                        BuildVersion.text(),
-                        Math.toIntExact(Math.max(1, resources.nanoCpus() / 1_000_000_000)),
-                        resources.memoryBytes(),
-                        config.labels());
-        NodeDiagnosis diagnosis = runtime.diagnosis().orElse(null);
-        var metrics =
-                new DaemonMetrics(
-                        node,
-                        () -> runtime.description().engine(),
-                        diagnosis,
-                        config.tlsDir().resolve("server.pem"));
-        return DockerApi.of(
-                engine,
-                new DaemonNode(
-                        addresses,
-                        node,
-                        clock,
-                        diagnosis,
-                        metrics,
-                        config.stateDir(),
-                        () -> runtime.description().engine()),
-                new DaemonLogs(node),
-                new LeaderForwarder(new ForwardingTls(config, identity), ELECTION),
-                own,
-                clock,
-                runtime.containerNetworks()
-                        .<ClusterNetworks>map(networks -> new DaemonNetworks(networks, node))
-                        .orElse(ClusterNetworks.NONE),
-                work -> background.add(Thread.ofVirtual().name("api background").start(work)));
     }
 
     @Override

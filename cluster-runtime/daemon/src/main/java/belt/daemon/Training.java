@@ -5,6 +5,7 @@ import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.DaemonProblem;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
+import belt.http.server.Listener;
 import belt.http.swarm.LocalNode;
 import belt.model.Availability;
 import belt.model.Cluster;
@@ -13,6 +14,10 @@ import belt.pki.CurrentIdentity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -23,10 +28,13 @@ import java.util.Optional;
 /// Creates and removes a cluster on loopback, in its own folder, so that the AOT cache contains what a node and a manager
 /// need: their classes, and which methods they call often.
 final class Training {
+    private static final int ROUNDS = 30;
+    private static final int NODES_PER_ROUND = 8;
+
     private Training() {}
 
     static void run() {
-        Beltd.configureLogging("warn");
+        Beltd.configureLogging("info");
         try {
             Path folder = Files.createTempDirectory("beltd-training");
             try {
@@ -71,7 +79,8 @@ final class Training {
         }
     }
 
-    private static void train(DaemonConfig config) throws InterruptedException {
+    private static void train(DaemonConfig config) throws IOException, InterruptedException {
+        Files.createDirectories(config.runDir());
         var identity = new CurrentIdentity();
         var addresses = OwnAddresses.of(config);
         try (var runtime = new LocalRuntime(addresses, identity, false);
@@ -101,7 +110,27 @@ final class Training {
                                     manager.store()
                                             .read(view -> Optional.ofNullable(view.cluster())))
                             .orElseThrow();
-            TrainingNodes.join(config.clusterPort(), cluster.workerToken());
+            var listeners = List.<Listener>of(new Listener.Unix(config.apiSocket(), "belt"));
+            try (var _ =
+                            new DaemonApi(addresses, identity, runtime, node, Clock.systemUTC())
+                                    .start(listeners, _ -> {});
+                    var nodes = new TrainingNodes(config.clusterPort(), cluster.workerToken())) {
+                for (int round = 0; round < ROUNDS; round++) {
+                    nodes.join(NODES_PER_ROUND);
+                    listNodes(config.apiSocket());
+                }
+            }
+        }
+    }
+
+    private static void listNodes(Path socket) throws IOException {
+        try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+            String request = "GET /nodes HTTP/1.1\r\nHost: beltd\r\nConnection: close\r\n\r\n";
+            Channels.newOutputStream(channel).write(request.getBytes(StandardCharsets.US_ASCII));
+            byte[] answer = Channels.newInputStream(channel).readAllBytes();
+            if (!new String(answer, StandardCharsets.US_ASCII).startsWith("HTTP/1.1 200")) {
+                throw new BeltException.Bug("the training cluster does not list its nodes");
+            }
         }
     }
 }

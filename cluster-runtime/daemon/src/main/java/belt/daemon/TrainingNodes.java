@@ -24,30 +24,39 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
-/// Nodes that join the training cluster and open a session each. There are enough of them for the AOT cache to record
-/// which methods a join calls often, which `beltd` then compiles early: a cluster often grows by hundreds of nodes at
-/// once.
-final class TrainingNodes {
-    private static final int COUNT = 160;
-    private static final int AT_ONCE = 8;
+/// Nodes that join the training cluster, open a session each and send a heartbeat. The AOT cache records which methods
+/// that calls often, and `beltd` compiles them early: a cluster often grows by hundreds of nodes at once.
+final class TrainingNodes implements AutoCloseable {
     private static final int SECONDS = 20;
 
-    private TrainingNodes() {}
+    private final EventLoops loops = EventLoops.start(EventLoops.DEFAULT_THREADS);
+    private final StreamClient client = new StreamClient(loops, StreamLimits.Buffers.DEFAULT);
+    private final int clusterPort;
+    private final Secret token;
+    private int joined;
 
-    static void join(int clusterPort, Secret token) throws InterruptedException {
-        try (var loops = EventLoops.start(EventLoops.DEFAULT_THREADS);
-                var client = new StreamClient(loops, StreamLimits.Buffers.DEFAULT)) {
-            for (int done = 0; done < COUNT; done += AT_ONCE) {
-                var sessions = new ArrayList<CompletableFuture<Void>>();
-                for (int i = done; i < done + AT_ONCE; i++) {
-                    sessions.add(join("node" + i, clusterPort, token, client));
-                }
-                for (CompletableFuture<Void> session : sessions) {
-                    await(session);
-                }
-            }
+    TrainingNodes(int clusterPort, Secret token) {
+        this.clusterPort = clusterPort;
+        this.token = token;
+    }
+
+    /// Joins more nodes, and waits until the manager has answered their heartbeats.
+    void join(int count) throws InterruptedException {
+        var sessions = new ArrayList<CompletableFuture<Void>>();
+        for (int i = 0; i < count; i++) {
+            sessions.add(join("node" + ++joined));
         }
+        for (CompletableFuture<Void> session : sessions) {
+            await(session);
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        loops.close();
     }
 
     private static void await(CompletableFuture<Void> session) throws InterruptedException {
@@ -60,21 +69,19 @@ final class TrainingNodes {
         }
     }
 
-    private static CompletableFuture<Void> join(
-            String name, int clusterPort, Secret token, StreamClient client)
-            throws InterruptedException {
+    private CompletableFuture<Void> join(String name) throws InterruptedException {
         var clock = Clock.systemUTC();
         String address = "127.0.0.1";
-        Joining.Joined joined =
+        Joining.Joined node =
                 new Joining(client, clock)
                         .join(
                                 List.of(address + ":" + clusterPort),
                                 new Joining.Request(token, name, address, Availability.ACTIVE)
                                         .describedAs(description(name)));
         var session = new CompletableFuture<Void>();
-        new StreamConnector(client, joined::identity, clock)
+        new StreamConnector(client, node::identity, clock)
                 .connect(
-                        joined.managers().getFirst(),
+                        node.managers().getFirst(),
                         DialOptions.DEADLINE,
                         new Greeting(hello(name, address), session));
         return session;
@@ -95,11 +102,11 @@ final class TrainingNodes {
                 Protocol.OLDEST, Protocol.VERSION, description(name), address, List.of());
     }
 
-    /// Opens a session and closes it after the manager's first answer.
+    /// Opens a session and sends one heartbeat.
     private static final class Greeting implements LinkListener {
         private final Message.Hello hello;
         private final CompletableFuture<Void> session;
-        private volatile Runnable close = () -> {};
+        private volatile Consumer<Message> send = _ -> {};
 
         Greeting(Message.Hello hello, CompletableFuture<Void> session) {
             this.hello = hello;
@@ -108,15 +115,16 @@ final class TrainingNodes {
 
         @Override
         public void opened(Link link) {
-            close = link::close;
+            send = link::send;
             link.send(hello);
         }
 
         @Override
         public void received(Message message) {
             if (message instanceof Message.Welcome) {
+                send.accept(new Message.Heartbeat());
+            } else if (message instanceof Message.HeartbeatReply) {
                 session.complete(null);
-                close.run();
             }
         }
 
