@@ -11,6 +11,8 @@ final class Bounds {
     static final double SPREAD = 1.20;
     static final double WRITE_SECONDS = 3;
     static final double NODES_SECONDS = 15;
+    static final double JOINS_PER_SECOND = 600;
+    static final double LIST_MILLIS = 500;
 
     /// SwarmKit on this project's reference machine with 10,000 tasks on 1,000 agents (peer-scale).
     private record Peer(double cpuMillis, double logBytes, double seconds) {}
@@ -54,6 +56,24 @@ final class Bounds {
                         ratio,
                         SPREAD,
                         String.format(Locale.ROOT, "%.3f and %.3f ms", one, other)));
+    }
+
+    /// @param handshakes per second, of connections that do nothing else
+    void joining(JoinProgress.Span joins, double handshakes, double listMillis) {
+        lines.add(
+                line(
+                        joins.perSecond() >= JOINS_PER_SECOND ? "pass" : "miss",
+                        "joins a second from node "
+                                + joins.first()
+                                + " on (aim; the neighbours' too)",
+                        joins.perSecond(),
+                        JOINS_PER_SECOND,
+                        String.format(
+                                Locale.ROOT,
+                                "TLS alone %.0f, ratio %.2f",
+                                handshakes,
+                                joins.perSecond() / handshakes)));
+        atMost("the nodes are listed, ms", listMillis, LIST_MILLIS, "p99");
     }
 
     void calledDown(long times) {

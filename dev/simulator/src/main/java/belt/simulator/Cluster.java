@@ -108,10 +108,23 @@ final class Cluster implements AutoCloseable {
 
     /// Joins nodes until the cluster has that many.
     Cost grow(int agents) throws IOException, InterruptedException, SimulationFailed {
+        return grow(agents, () -> {});
+    }
+
+    /// Makes the keys of the missing nodes.
+    void prepare(int agents) {
+        nodes.prepare(agents);
+    }
+
+    /// @param joined called when a node has its session
+    Cost grow(int agents, Runnable joined)
+            throws IOException, InterruptedException, SimulationFailed {
         int missing = Math.max(0, agents - nodes.size());
         nodes.prepare(agents);
         return cost(
-                "agents joined", missing, (manager, token) -> nodes.grow(agents, manager, token));
+                "agents joined",
+                missing,
+                (manager, token) -> nodes.grow(agents, manager, token, joined));
     }
 
     /// Opens and closes connections as joining nodes do, and nothing else: what TLS alone costs.

@@ -12,7 +12,7 @@ public final class ExtraNodes {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "warn");
         NativeCrypto.register();
         try (var nodes = new SimulatedNodes()) {
-            nodes.grow(Integer.parseInt(args[1]), args[0], Secret.of(IO.readln()));
+            nodes.grow(Integer.parseInt(args[1]), args[0], Secret.of(IO.readln()), () -> {});
             System.out.println(nodes.size() + " nodes have joined");
             Thread.currentThread().join();
         }

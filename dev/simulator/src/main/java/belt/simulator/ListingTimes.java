@@ -17,6 +17,7 @@ final class ListingTimes implements AutoCloseable {
     private final List<Double> millis = Collections.synchronizedList(new ArrayList<>());
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread = Thread.ofVirtual().unstarted(this::run);
+    private volatile boolean failed;
 
     private ListingTimes(ManagerApi api) {
         this.api = api;
@@ -38,6 +39,7 @@ final class ListingTimes implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (IOException | SimulationFailed e) {
+            failed = true;
             System.err.println("simulator: the nodes could not be listed: " + e.getMessage());
         }
     }
@@ -52,6 +54,14 @@ final class ListingTimes implements AutoCloseable {
         }
     }
 
+    /// @return infinity if a request failed, or none was answered
+    double p99Millis() {
+        List<Double> sorted = millis.stream().sorted().toList();
+        return failed || sorted.isEmpty()
+                ? Double.POSITIVE_INFINITY
+                : sorted.get((int) Math.ceil(sorted.size() * 0.99) - 1);
+    }
+
     @Override
     public String toString() {
         List<Double> sorted = millis.stream().sorted().toList();
@@ -63,7 +73,7 @@ final class ListingTimes implements AutoCloseable {
                 "nodes listed %d times meanwhile: median %.0f ms, p99 %.0f ms, longest %.0f ms",
                 sorted.size(),
                 sorted.get(sorted.size() / 2),
-                sorted.get((int) Math.ceil(sorted.size() * 0.99) - 1),
+                p99Millis(),
                 sorted.getLast());
     }
 }

@@ -66,7 +66,8 @@ final class SimulatedNodes implements AutoCloseable {
     ///
     /// @param total how many there should be
     /// @param manager host:port
-    void grow(int total, String manager, Secret token)
+    /// @param joined called when a node has its session
+    void grow(int total, String manager, Secret token, Runnable joined)
             throws InterruptedException, SimulationFailed {
         prepare(total);
         var calls = new JoinCalls(client, manager, token, clock);
@@ -74,7 +75,11 @@ final class SimulatedNodes implements AutoCloseable {
         for (int number = agents.size() + 1; number <= total; number++) {
             String hostname = "sim" + number;
             CertificateRequest request = requests.remove();
-            joining.add(() -> join(hostname, ADDRESS, request, calls));
+            joining.add(() -> {
+                NodeId id = join(hostname, ADDRESS, request, calls);
+                joined.run();
+                return id;
+            });
         }
         all(joining);
     }

@@ -30,7 +30,11 @@ public final class Simulator {
     private static final int SCALING_WARMUPS = 16;
 
     private static final int AFTER_JOINING = 3;
-    private static final int JOINING = 500;
+
+    /// The nodes that join while a new manager still compiles most of its code.
+    private static final int COLD_NODES = 1_000;
+
+    private static final int REHEARSAL_NODES = 1_000;
     private static final int CONNECTIONS = 2_000;
 
     private final Options options;
@@ -91,6 +95,9 @@ public final class Simulator {
                     "there is no beltd at " + options.beltd() + "; build first: dev/build .");
         }
         var simulator = new Simulator(options, out);
+        if (options.joining()) {
+            rehearse(options);
+        }
         try (Cluster cluster = Cluster.start(options)) {
             if (options.joining()) {
                 simulator.measureJoining(cluster);
@@ -102,6 +109,15 @@ public final class Simulator {
         }
         simulator.bounds.lines().forEach(out::println);
         return simulator.bounds.held();
+    }
+
+    /// Lets nodes join managers that are thrown away. Real nodes load and compile their code on machines of their own;
+    /// this process would do it on the cores of the managers that are measured, which are new.
+    private static void rehearse(Options options)
+            throws IOException, InterruptedException, SimulationFailed {
+        try (Cluster cluster = Cluster.start(options)) {
+            cluster.grow(Math.min(REHEARSAL_NODES, options.agents()));
+        }
     }
 
     private void measure(Cluster cluster)
@@ -163,15 +179,25 @@ public final class Simulator {
 
     private void measureJoining(Cluster cluster)
             throws IOException, InterruptedException, SimulationFailed {
-        var listing = ListingTimes.start(cluster.leader().api());
+        int total = options.agents();
+        cluster.prepare(total);
+        ManagerProcess leader = cluster.leader();
+        var progress = new JoinProgress(leader, total);
+        var listing = ListingTimes.start(leader.api());
         try (listing) {
-            for (int total = JOINING; total <= options.agents(); total += JOINING) {
-                out.println(cluster.grow(total));
-                out.flush();
-            }
+            cluster.grow(total, progress::joined);
         }
+        out.println(JoinProgress.Span.HEADER);
+        progress.steps().forEach(step -> out.println(step.row()));
+        JoinProgress.Span warm = progress.after(total > COLD_NODES ? COLD_NODES : 0);
+        if (total > COLD_NODES) {
+            out.println(warm.row());
+        }
+        out.println(progress.after(0).row());
         out.println(listing);
-        out.println("for comparison, " + cluster.connect(Math.min(CONNECTIONS, options.agents())));
+        Cluster.Cost handshakes = cluster.connect(Math.min(CONNECTIONS, total));
+        out.println("for comparison, " + handshakes);
+        bounds.joining(warm, handshakes.perSecond(), listing.p99Millis());
     }
 
     private void warmUp(Cluster cluster, int times)
