@@ -136,4 +136,24 @@ class CopyToManyIT {
             assertThat(files).containsExactly(old);
         }
     }
+
+    @Test
+    void aPrivateFileStaysPrivate() throws IOException {
+        var own = PosixFilePermissions.fromString("rw-------");
+        var open = PosixFilePermissions.fromString("rw-r--r--");
+        Path source =
+                Files.setPosixFilePermissions(
+                        Files.writeString(folder.resolve("app.conf"), "new"), open);
+        Path remote =
+                Files.setPosixFilePermissions(
+                        Files.writeString(there.resolve("app.conf"), "old"), own);
+        run.belt(0, "scp", "app.conf", "w1:" + remote);
+        assertThat(remote).hasContent("new");
+        assertThat(Files.getPosixFilePermissions(remote)).isEqualTo(own);
+
+        run.belt(0, "scp", "w1:" + source, remote.toString());
+        assertThat(Files.getPosixFilePermissions(remote)).isEqualTo(own);
+        run.belt(0, "scp", "app.conf", "w1:" + there + "/fresh");
+        assertThat(Files.getPosixFilePermissions(there.resolve("fresh"))).isEqualTo(open);
+    }
 }

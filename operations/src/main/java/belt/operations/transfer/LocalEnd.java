@@ -120,7 +120,9 @@ public final class LocalEnd implements End {
             if (source.size() > 0 && size != source.size()) {
                 throw new IOException(size + " of " + source.size() + " bytes arrived");
             }
-            if (source.mode().matches("[0-7]{1,4}")) {
+            if (Files.exists(to)) {
+                Files.setPosixFilePermissions(fresh, Files.getPosixFilePermissions(to));
+            } else if (source.mode().matches("[0-7]{1,4}")) {
                 set(fresh, Integer.parseInt(source.mode(), 8));
             }
             Files.move(fresh, to, StandardCopyOption.REPLACE_EXISTING);

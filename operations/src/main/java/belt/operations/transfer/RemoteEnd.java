@@ -27,7 +27,7 @@ public final class RemoteEnd implements End {
     private static final String LOOK =
             "if [ -d \"$1\" ]; then echo FOLDER; elif [ -e \"$1\" ]; then echo FILE; else echo NOTHING; exit 0; fi; stat -L -c %a \"$1\"; stat -L -c %s \"$1\"";
 
-    /// `$1` the path, `$2` the source's name, `$3` its rights, `$4` its size. An existing file keeps its owner. Where no new
+    /// `$1` the path, `$2` the source's name, `$3` its rights, `$4` its size. An existing file keeps its owner and its rights. Where no new
     /// file can take its place, in a folder that the account may not write, it is overwritten.
     private static final String WRITE_FILE =
             """
@@ -40,12 +40,14 @@ public final class RemoteEnd implements End {
             */*) new=${to%/*}/.${to##*/}.belt-$$ ;;
             *) new=.$to.belt-$$ ;;
             esac
+            mode=$3
+            if [ -e "$to" ]; then mode=$(stat -c %a "$to"); fi
             umask 077
             trap 'rm -f "$new"' EXIT
             trap 'exit 1' HUP INT TERM
             if ! { true >"$new" && { [ ! -e "$to" ] || chown "$(stat -c %u:%g "$to")" "$new"; }; } 2>/dev/null; then
                 rm -f "$new"
-                cat >"$to" && chmod "$3" "$to"
+                cat >"$to" && { [ "$(stat -c %a "$to")" = "$mode" ] || chmod "$mode" "$to"; }
                 exit
             fi
             cat >"$new" || exit
@@ -54,7 +56,7 @@ public final class RemoteEnd implements End {
                 echo "$((size)) of $4 bytes arrived" >&2
                 exit 1
             fi
-            chmod "$3" "$new" && mv -f "$new" "$to"
+            chmod "$mode" "$new" && mv -f "$new" "$to"
             """;
 
     private static final String WRITE_FOLDER =
