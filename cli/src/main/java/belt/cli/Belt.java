@@ -46,6 +46,7 @@ import belt.cli.output.FailureReport;
 import belt.cli.output.Style;
 import belt.cli.parse.ArgumentSyntax;
 import belt.cli.parse.CommandLineParser;
+import belt.cli.parse.NodesOption;
 import belt.cli.problem.CliProblem;
 import belt.cli.term.ColorMode;
 import belt.cli.term.Interrupts;
@@ -182,9 +183,7 @@ public final class Belt {
             io.out().print(CommandHelp.text(spec));
             return Exit.DONE;
         }
-        if (spec.takesNodes()) {
-            values = values.withNodesAsArguments();
-        }
+        values = NodesOption.apply(spec, values);
         var call = Call.of(spec, values, io, tree, interrupts);
         if (spec.reach() != Spec.Reach.PASS_THROUGH) {
             ArgumentSyntax.check(spec, values.arguments());

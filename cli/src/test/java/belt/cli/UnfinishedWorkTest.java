@@ -134,6 +134,33 @@ class UnfinishedWorkTest {
     }
 
     @Test
+    void theOptionForNodesIsRefusedBesideAPattern() {
+        for (String line :
+                List.of(
+                        "rm @workers -y --accept-risk data-loss",
+                        "stop node[1:2] -y",
+                        "exec @all -- hostname",
+                        "ssh node* -- hostname",
+                        "scp a.conf root@@all:/tmp/a",
+                        "scp node[1:2]:a.conf here",
+                        "play site.yml @all",
+                        "tune node1 @workers --plan")) {
+            run.belt(2, ("-n node2 " + line).split(" ", -1));
+            assertThat(run.err).as(line).contains("--host node2 does not narrow");
+        }
+        assertThat(changes()).isEmpty();
+    }
+
+    @Test
+    void theOptionForNodesNarrowsAPlaybook() throws IOException {
+        Path book =
+                Files.writeString(
+                        folder.resolve("site.yml"), "- {hosts: all, tasks: [{debug: {msg: x}}]}\n");
+        run.belt(0, "play", book.toString(), "--list-hosts", "-n", "node2");
+        assertThat(run.out).contains("node2").doesNotContain("node1");
+    }
+
+    @Test
     void aRepeatedCreateCorrectsALoginThatNeverWorked() throws IOException {
         Path bundles = Files.createDirectory(folder.resolve("world/bundle"));
         Files.writeString(bundles.resolve("beltd-0.1.0-linux-amd64.tar.gz"), "never sent");

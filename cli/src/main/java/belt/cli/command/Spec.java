@@ -86,7 +86,7 @@ public final class Spec {
         return this;
     }
 
-    /// Sets arguments that select nodes and mean all of them where they are missing: `--host` may stand in their place.
+    /// Sets arguments of which the last select nodes, and all where they are missing: `--host` may stand in their place.
     public Spec nodeArguments(String syntax) {
         this.takesNodes = true;
         return arguments(syntax);

@@ -37,14 +37,13 @@ public record Values(
         return options.containsKey(option);
     }
 
-    /// The same with the words of `--host` as arguments, if there are no others.
+    /// The same with the words of `--host` as its last arguments.
     public Values withNodesAsArguments() {
-        if (!arguments.isEmpty() || !given(Globals.NODES)) {
-            return this;
-        }
+        var all = new ArrayList<>(arguments);
+        all.addAll(find(Globals.NODES).orElse(List.of()));
         var others = new HashMap<>(options);
         others.remove(Globals.NODES);
-        return new Values(others, find(Globals.NODES).orElseThrow(), env);
+        return new Values(others, all, env);
     }
 
     /// An option as it was given, with its long name; empty if it was not given.

@@ -88,7 +88,7 @@ final class Play implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.AUTOMATE, "play", "Run a playbook on machines")
-                .arguments("FILE [SELECTOR…]")
+                .nodeArguments("FILE [SELECTOR…]")
                 .options(
                         check,
                         diff,
