@@ -63,9 +63,17 @@ record MachinePower(LocalHost host, ClusterFolder folder) {
     /// kill processes if that is not enough, as on a real host.
     Machine resize(Machine machine, MachineSize size) throws InterruptedException {
         try (FileLock _ = host.lockMachine(folder, machine.name())) {
-            MachineRecord resized = require(machine).withSize(size);
+            MachineRecord before = require(machine);
+            MachineRecord resized = before.withSize(size);
+            try {
+                host.processes(resized, folder).limit();
+            } catch (BeltException e) {
+                host.processes(before, folder).limit(); // one of the limits may be set already
+                throw e.withDetail(
+                                "it keeps its size: the kernel refuses a limit below the memory that a running machine uses")
+                        .withRemedy("belt stop " + machine.name());
+            }
             folder.write(resized);
-            host.processes(resized, folder).limit();
             return new MachineListing(host, folder).describe(resized);
         }
     }
