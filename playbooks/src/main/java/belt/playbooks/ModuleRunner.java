@@ -87,6 +87,8 @@ record ModuleRunner(
                 pause(time);
                 yield TaskResult.ok();
             }
+            case ModulePlan.Command command when check && isGuarded(args) ->
+                    TaskResult.of(Outcome.CHANGED, List.of("would " + command.summary()), Map.of());
             case ModulePlan.Command command when check ->
                     TaskResult.skipped("would " + command.summary());
             case ModulePlan.Command command when args.task().detached() -> start(command);
@@ -381,5 +383,10 @@ record ModuleRunner(
     private void pause(Duration time) throws InterruptedException {
         Deadline.in(time).await(POLL, stop::requested);
         stop.check();
+    }
+
+    /// Whether a command says when it is done, so that a check knows that it is due.
+    private static boolean isGuarded(Arguments args) {
+        return args.find("creates").isPresent() || args.find("removes").isPresent();
     }
 }

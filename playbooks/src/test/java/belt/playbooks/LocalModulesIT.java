@@ -209,6 +209,17 @@ class LocalModulesIT {
     }
 
     @Test
+    void aCheckCountsACommandThatIsDue() throws Exception {
+        String tasks =
+                "- {command: 'touch {{ d }}/f', args: {creates: '{{ d }}/f'}, check_mode: yes}\n";
+        assertThat(play(tasks + tasks))
+                .hasSize(2)
+                .allMatch(line -> line.startsWith("command: CHANGED"));
+        sh("touch f");
+        assertThat(play(tasks)).noneMatch(line -> line.contains("CHANGED"));
+    }
+
+    @Test
     void statTellsWhatIsThere() throws Exception {
         sh("echo x >f; chmod 640 f; ln -s f l");
         assertThat(
