@@ -16,6 +16,7 @@ import belt.provider.MachineSize;
 import belt.provider.ProviderType;
 import belt.provider.RegionOffer;
 import belt.provider.Selection;
+import belt.provider.Site;
 import belt.provider.SizeOffer;
 import java.util.Collection;
 import java.util.List;
@@ -60,6 +61,11 @@ record ReadOnlyProvider(MachineProvider provider) implements MachineProvider {
     @Override
     public CreatePlan plan(CreateRequest request) throws InterruptedException {
         return provider.plan(request);
+    }
+
+    @Override
+    public List<Site> sites(CreateRequest request) throws InterruptedException {
+        return provider.sites(request);
     }
 
     @Override

@@ -3,6 +3,7 @@ package belt.operations.state;
 import belt.core.json.Json;
 import belt.core.json.JsonReader;
 import belt.provider.Machine;
+import belt.provider.MachineNetwork;
 import belt.provider.MachineState;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -36,6 +37,9 @@ final class MachineLine {
     private List<String> hostKeys = List.of();
     private Map<String, String> labels = Map.of();
     private String batch = "";
+    private String site = "";
+    private String clusterAddress = "";
+    private String publicAddress = "";
     private @Nullable BigDecimal pricePerHour;
 
     /// Reads a line.
@@ -79,6 +83,9 @@ final class MachineLine {
             case "hostKeys" -> hostKeys = json.strings();
             case "labels" -> labels = json.stringMap();
             case "batch" -> batch = json.string();
+            case "site" -> site = json.string();
+            case "clusterAddress" -> clusterAddress = json.string();
+            case "publicAddress" -> publicAddress = json.string();
             case "pricePerHour" -> pricePerHour = new BigDecimal(json.string());
             default -> json.value();
         }
@@ -122,6 +129,7 @@ final class MachineLine {
                 .createdAt(createdAt)
                 .batch(batch)
                 .pricePerHour(pricePerHour)
+                .network(new MachineNetwork(site, clusterAddress, publicAddress))
                 .build();
     }
 
@@ -147,15 +155,18 @@ final class MachineLine {
         line.put("hostKeys", machine.hostKeys());
         line.put("labels", machine.labels());
         line.put("createdAt", machine.createdAt().toString());
-        putIfThere(line, "batch", machine.batch().isEmpty() ? null : machine.batch());
+        putIfThere(line, "batch", machine.batch());
         BigDecimal price = machine.pricePerHour();
         putIfThere(line, "pricePerHour", price == null ? null : price.toPlainString());
+        putIfThere(line, "site", machine.network().site());
+        putIfThere(line, "clusterAddress", machine.network().clusterAddress());
+        putIfThere(line, "publicAddress", machine.network().publicAddress());
         return Json.compact(line);
     }
 
     private static void putIfThere(
             Map<String, @Nullable Object> line, String name, @Nullable String value) {
-        if (value != null) {
+        if (value != null && !value.isEmpty()) {
             line.put(name, value);
         }
     }

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// @param batch the id of its batch, from its tag; empty for machines of older records and those created without a
 ///     batch
 /// @param pricePerHour its price per hour in US dollars; null if unknown
+/// @param network its site, and where other machines reach it
 public record Machine(
         String name,
         String id,
@@ -46,12 +47,55 @@ public record Machine(
         Map<String, String> labels,
         Instant createdAt,
         String batch,
-        @Nullable BigDecimal pricePerHour) {
+        @Nullable BigDecimal pricePerHour,
+        MachineNetwork network) {
     public Machine {
         addresses = List.copyOf(addresses);
         hostKeys = List.copyOf(hostKeys);
         labels = Map.copyOf(labels);
         pricePerHour = pricePerHour == null ? null : pricePerHour.stripTrailingZeros();
+    }
+
+    /// A machine of whose network nothing is known.
+    public Machine(
+            String name,
+            String id,
+            String provider,
+            String cluster,
+            String region,
+            String size,
+            long memoryBytes,
+            int cpus,
+            String image,
+            List<String> addresses,
+            SshAccess ssh,
+            MachineState state,
+            @Nullable String stateReason,
+            List<String> hostKeys,
+            Map<String, String> labels,
+            Instant createdAt,
+            String batch,
+            @Nullable BigDecimal pricePerHour) {
+        this(
+                name,
+                id,
+                provider,
+                cluster,
+                region,
+                size,
+                memoryBytes,
+                cpus,
+                image,
+                addresses,
+                ssh,
+                state,
+                stateReason,
+                hostKeys,
+                labels,
+                createdAt,
+                batch,
+                pricePerHour,
+                MachineNetwork.UNKNOWN);
     }
 
     /// Starts with the machine's identity; everything else is empty until it is set.

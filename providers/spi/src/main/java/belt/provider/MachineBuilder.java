@@ -26,6 +26,7 @@ public final class MachineBuilder {
     private Instant createdAt = Instant.EPOCH;
     private String batch = "";
     private @Nullable BigDecimal pricePerHour;
+    private MachineNetwork network = MachineNetwork.UNKNOWN;
 
     MachineBuilder(String name, String id, String provider, String cluster) {
         this.name = name;
@@ -50,6 +51,7 @@ public final class MachineBuilder {
         createdAt = from.createdAt();
         batch = from.batch();
         pricePerHour = from.pricePerHour();
+        network = from.network();
     }
 
     public MachineBuilder region(String value) {
@@ -130,6 +132,11 @@ public final class MachineBuilder {
         return this;
     }
 
+    public MachineBuilder network(MachineNetwork value) {
+        network = value;
+        return this;
+    }
+
     public Machine build() {
         return new Machine(
                 name,
@@ -149,6 +156,7 @@ public final class MachineBuilder {
                 labels,
                 createdAt,
                 batch,
-                pricePerHour);
+                pricePerHour,
+                network);
     }
 }
