@@ -12,6 +12,11 @@
   <description>whole clusters of local machines, driven through ./belt as an operator would</description>
 
   <dependencies>
+    <!-- the fake clouds, and the machines that they boot -->
+    <dependency><groupId>belt</groupId><artifactId>belt-provider-local</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-provider-spi</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-provider-aws</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-provider-digitalocean</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- not used by the tests' code: they must be packaged before the tests run -->
     <dependency><groupId>belt</groupId><artifactId>belt-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>beltd</artifactId><scope>test</scope></dependency>

@@ -5,6 +5,7 @@ import belt.core.Deadline;
 import belt.linux.CgroupLayout;
 import belt.linux.Command;
 import belt.linux.ControlGroup;
+import belt.linux.NetNamespace;
 import belt.linux.ProcessId;
 import belt.linux.ProcessNamespaces;
 import belt.linux.ProcessStat;
@@ -55,17 +56,35 @@ record MachineProcesses(MachineRecord record, MachineDisk disk, CgroupLayout cgr
     /// Starts it, after removing the remains of an earlier start.
     void start(Fabric fabric, Bases bases) throws InterruptedException {
         removeFromKernel(record.id(), cgroups, Optional.of(fabric));
+        run(
+                launch(bases.root(record.base()))
+                        .withEnvironment("BELT_GIVEN_NETWORK", "")
+                        .withEnvironment("BELT_FABRIC", fabric.namespace().file().toString())
+                        .withEnvironment("BELT_BRIDGE", Fabric.BRIDGE)
+                        .withEnvironment("BELT_PORT", Fabric.port(record.id()))
+                        .withEnvironment("BELT_MAC", Fabric.mac(record.address()))
+                        .withEnvironment("BELT_ADDRESS", record.address())
+                        .withEnvironment("BELT_PREFIX", Integer.toString(fabric.range().prefix()))
+                        .withEnvironment("BELT_GATEWAY", fabric.gateway()));
+    }
+
+    /// Starts it in a network namespace that has its links already.
+    void start(NetNamespace network, Path base) throws InterruptedException {
+        removeFromKernel(record.id(), cgroups, Optional.empty());
+        run(launch(base).withEnvironment("BELT_GIVEN_NETWORK", network.file().toString()));
+    }
+
+    private void run(Command launch) throws InterruptedException {
         group().create(record.limits());
         placeScripts();
-        Command.Result launched = launch(fabric, bases).run();
-        if (!launched.succeeded()) {
+        if (!launch.run().succeeded()) {
             throw new BeltException.OperationFailed(
                             LocalProblem.MACHINE_DIED, record.name() + ": it cannot be started")
                     .withDetail(disk.log() + " ends with: " + lastLine());
         }
     }
 
-    private Command launch(Fabric fabric, Bases bases) {
+    private Command launch(Path base) {
         String groups =
                 group().folders().stream().map(Path::toString).collect(Collectors.joining("\n"));
         // Exits once the first process was forked. It has its own session without a terminal, so
@@ -74,15 +93,8 @@ record MachineProcesses(MachineRecord record, MachineDisk disk, CgroupLayout cgr
                 .in(disk.folder())
                 .withEnvironment("BELT_GROUPS", groups)
                 .withEnvironment("BELT_CGROUP_MOUNTS", cgroupMounts(cgroups))
-                .withEnvironment("BELT_FABRIC", fabric.namespace().file().toString())
-                .withEnvironment("BELT_BRIDGE", Fabric.BRIDGE)
-                .withEnvironment("BELT_PORT", Fabric.port(record.id()))
-                .withEnvironment("BELT_MAC", Fabric.mac(record.address()))
-                .withEnvironment("BELT_ADDRESS", record.address())
-                .withEnvironment("BELT_PREFIX", Integer.toString(fabric.range().prefix()))
-                .withEnvironment("BELT_GATEWAY", fabric.gateway())
                 .withEnvironment("BELT_NAME", record.name())
-                .withEnvironment("BELT_BASE", bases.root(record.base()).toString())
+                .withEnvironment("BELT_BASE", base.toString())
                 .withEnvironment("BELT_INIT", record.init().name());
     }
 

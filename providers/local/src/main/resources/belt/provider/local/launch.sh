@@ -9,4 +9,7 @@ IFS='
 for group in $BELT_GROUPS; do
     echo $$ >"$group/cgroup.procs"
 done
+if [ -n "$BELT_GIVEN_NETWORK" ]; then
+    exec nsenter --net="$BELT_GIVEN_NETWORK" unshare --mount --uts --ipc --pid --cgroup setsid --fork sh ./machine.sh
+fi
 exec unshare --net sh ./network.sh

@@ -1,11 +1,13 @@
 package belt.provider.aws.testkit;
 
+import belt.provider.testkit.CloudGuest;
 import belt.provider.testkit.LoopbackServer;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +17,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /// A fake EC2 on loopback with realistic behaviour: instances take time to start, listings lag, requests are limited,
@@ -91,6 +94,27 @@ public final class FakeEc2 implements AutoCloseable {
                     .map(each -> each.launch.id())
                     .toList();
         }
+    }
+
+    /// Gives later instances addresses that real machines can have: a private one in their subnet, and these.
+    public void route(Supplier<String> publicAddresses) {
+        for (FakeRegion where : account.regions().values()) {
+            synchronized (where) {
+                where.network.route(publicAddresses);
+            }
+        }
+    }
+
+    /// The billed instances of all regions, for a test that boots them.
+    public List<CloudGuest> guests() {
+        var guests = new ArrayList<CloudGuest>();
+        for (FakeRegion where : account.regions().values()) {
+            synchronized (where) {
+                where.settle(clock.instant(), faults());
+                guests.addAll(new Guests(where).list());
+            }
+        }
+        return guests;
     }
 
     /// Makes an instance's guest hang: only a forced stop ends it.

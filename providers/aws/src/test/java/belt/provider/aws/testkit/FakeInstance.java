@@ -56,6 +56,9 @@ final class FakeInstance {
     /// Whether its guest hangs: after a stop it stays in `stopping` until it is forced.
     boolean hung;
 
+    /// How often it was started again or rebooted.
+    int restarts;
+
     private Instant visibleAt;
     private Instant addressAt;
     private Instant changesAt;
@@ -126,6 +129,7 @@ final class FakeInstance {
 
     void begin(Instant now, Delays delays) {
         state = State.PENDING;
+        restarts++;
         launchedAt = now;
         reason = null;
         addressAt = now.plus(delays.address());

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// A region's VPCs, subnets, security groups and addresses. Guarded by its region's lock.
 final class FakeNetwork {
@@ -47,6 +49,7 @@ final class FakeNetwork {
     final Map<String, Group> groups = new LinkedHashMap<>();
     private int addresses;
     private int publicAddresses;
+    private @Nullable Supplier<String> routed;
 
     private final String region;
     private final List<String> zones;
@@ -78,13 +81,25 @@ final class FakeNetwork {
         groups.clear();
     }
 
-    String privateAddress() {
+    /// From now on addresses are such as a machine can have.
+    void route(Supplier<String> publicAddresses) {
+        routed = publicAddresses;
+    }
+
+    String privateAddress(Subnet subnet) {
         addresses++;
+        if (routed != null) { // the first four of a subnet are EC2's
+            String first = subnet.cidr().split("/")[0];
+            return first.substring(0, first.lastIndexOf('.') + 1) + (3 + addresses);
+        }
         return "172.31." + (addresses >> 8) + "." + (addresses & 255);
     }
 
-    /// A loopback address: connections to it never leave this host.
+    /// Unless it is routed, a loopback address: connections to it never leave this host.
     String publicAddress() {
+        if (routed != null) {
+            return routed.get();
+        }
         publicAddresses++;
         return "127.3." + (publicAddresses >> 8 & 255) + "." + (publicAddresses & 255);
     }

@@ -75,6 +75,11 @@ public final class Faults {
                         Duration.ofHours(1));
     }
 
+    /// Every change of state takes this long.
+    public void delay(Duration time) {
+        delays = new FakeInstance.Delays(time, time, time, time, Duration.ofHours(1));
+    }
+
     /// Simulates a cloud without dry runs.
     public void ignoreDryRun() {
         dryRunIgnored = true;

@@ -109,6 +109,7 @@ final class InstanceActions {
     static void reboot(Call call) {
         for (FakeInstance each : require(call)) {
             refuse(each, each.state == FakeInstance.State.RUNNING);
+            each.restarts++;
         }
         call.done();
     }

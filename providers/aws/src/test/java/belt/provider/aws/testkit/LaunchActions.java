@@ -163,7 +163,7 @@ final class LaunchActions {
                             i,
                             query,
                             subnet,
-                            region.network.privateAddress(),
+                            region.network.privateAddress(subnet),
                             publicIp,
                             ipv6 ? "2600:1f18::" + Integer.toHexString(made.size() + 1) : null);
             var instance =

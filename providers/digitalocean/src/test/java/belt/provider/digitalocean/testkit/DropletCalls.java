@@ -46,7 +46,7 @@ final class DropletCalls {
             var droplet =
                     new FakeDroplet(
                             account.dropletId(), name, spec, tags, asked(call), call.now(), delays);
-            account.droplets.put(droplet.id, droplet);
+            account.add(droplet);
             made.add(droplet.shape(call.now()));
             long action = account.actionId();
             actions.add(

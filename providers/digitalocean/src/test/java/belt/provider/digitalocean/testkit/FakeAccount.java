@@ -7,6 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// One account's resources. Guarded by the server's lock.
 final class FakeAccount {
@@ -20,6 +22,10 @@ final class FakeAccount {
     final Map<String, Map<String, Object>> firewalls = new LinkedHashMap<>();
     final Map<String, String> tags = new TreeMap<>();
     int dropletLimit = 10_000;
+
+    /// Public addresses that real machines can have.
+    @Nullable Supplier<String> routed;
+
     private long nextDroplet = FIRST_DROPLET;
     private long nextAction = FIRST_ACTION;
     private long nextKey = 45_000_001;
@@ -29,6 +35,15 @@ final class FakeAccount {
         Map<String, Object> shape() {
             return Map.of(
                     "id", id, "name", name, "fingerprint", fingerprint, "public_key", publicKey);
+        }
+    }
+
+    void add(FakeDroplet droplet) {
+        droplets.put(droplet.id, droplet);
+        if (routed != null) { // the first two of a VPC are the vendor's
+            droplet.privateAddress =
+                    Guests.vpc(droplet.region).replace("0/20", "" + (droplets.size() + 1));
+            droplet.publicAddress = routed.get();
         }
     }
 

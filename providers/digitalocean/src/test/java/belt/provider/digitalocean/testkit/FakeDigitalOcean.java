@@ -1,5 +1,6 @@
 package belt.provider.digitalocean.testkit;
 
+import belt.provider.testkit.CloudGuest;
 import belt.provider.testkit.LoopbackServer;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +97,16 @@ public final class FakeDigitalOcean implements AutoCloseable {
         return account.existing().stream().map(droplet -> droplet.name).toList();
     }
 
+    /// Gives later droplets addresses that real machines can have: a private one in their VPC, and these.
+    public synchronized void route(Supplier<String> publicAddresses) {
+        account.routed = publicAddresses;
+    }
+
+    /// The billed droplets, for a test that boots them.
+    public synchronized List<CloudGuest> guests() {
+        return new Guests(account, clock.instant()).list();
+    }
+
     /// Names of the keys in the account.
     public synchronized List<String> keys() {
         return account.keys.values().stream().map(FakeAccount.FakeKey::name).toList();
@@ -164,7 +176,7 @@ public final class FakeDigitalOcean implements AutoCloseable {
                         Map.of(),
                         clock.instant(),
                         faults.delays());
-        account.droplets.put(droplet.id, droplet);
+        account.add(droplet);
         return droplet.id;
     }
 

@@ -26,6 +26,12 @@ final class FakeDroplet {
     /// Whether its guest hangs: it ignores a shutdown.
     boolean hung;
 
+    /// How often it was powered on again or rebooted.
+    int restarts;
+
+    String privateAddress;
+    String publicAddress;
+
     private String status = "new";
     @Nullable Instant removedAt;
     private @Nullable String then;
@@ -50,6 +56,8 @@ final class FakeDroplet {
         this.delays = delays;
         this.actionEnds = now.plus(delays.active());
         this.then = "active";
+        this.privateAddress = address("10.108.");
+        this.publicAddress = address(LOOPBACK);
     }
 
     /// The requested properties.
@@ -89,7 +97,10 @@ final class FakeDroplet {
         }
         Duration takes = delays.action();
         switch (type) {
-            case "power_on" -> become("active", takes, now);
+            case "power_on" -> {
+                restarts += status.equals("off") ? 1 : 0;
+                become("active", takes, now);
+            }
             case "shutdown" -> become(hung ? status : "off", takes, now);
             case "power_off" -> {
                 hung = false;
@@ -99,6 +110,7 @@ final class FakeDroplet {
                 if (!status.equals("active")) {
                     throw ApiFailure.unprocessable("Droplet is currently off.");
                 }
+                restarts++;
                 become("active", takes, now);
             }
             case "resize" -> {
@@ -157,7 +169,7 @@ final class FakeDroplet {
                 addressed
                         ? Map.of(
                                 "v4",
-                                List.of(v4("10.108.", "private"), v4(LOOPBACK, "public")),
+                                List.of(v4(privateAddress, "private"), v4(publicAddress, "public")),
                                 "v6",
                                 v6())
                         : Map.of("v4", List.of(), "v6", List.of()));
@@ -167,9 +179,17 @@ final class FakeDroplet {
         return shape;
     }
 
-    private Map<String, Object> v4(String net, String type) {
+    /// Whether its guest has power: not once a shutdown has begun.
+    boolean powered(Instant now) {
+        return status(now).equals("active") && !"off".equals(then);
+    }
+
+    private String address(String net) {
         long host = id & 0xffff;
-        String address = net + (host >> 8) + "." + (host & 0xff);
+        return net + (host >> 8) + "." + (host & 0xff);
+    }
+
+    private static Map<String, Object> v4(String address, String type) {
         return Map.of("ip_address", address, "netmask", "255.255.0.0", "gateway", "", "type", type);
     }
 

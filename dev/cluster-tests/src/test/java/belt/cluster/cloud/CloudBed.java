@@ -1,0 +1,164 @@
+package belt.cluster.cloud;
+
+import belt.linux.Command;
+import belt.net.Cidr;
+import belt.provider.aws.testkit.FakeEc2;
+import belt.provider.digitalocean.testkit.FakeDigitalOcean;
+import belt.provider.digitalocean.testkit.Faults;
+import belt.provider.testkit.CloudGuest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// A fake EC2 and a fake DigitalOcean that boot real hosts, an office, and an operator outside of them all: this process
+/// and its children. Needs root and `dev/isolated`. Used by one thread.
+public final class CloudBed {
+    /// The operator's address, as machines see it.
+    public static final String OPERATOR = Laptop.PUBLIC_ADDRESS;
+
+    /// How long a vendor takes to start or stop a machine.
+    private static final Duration CHANGE = Duration.ofSeconds(2);
+
+    private final FakeEc2 ec2 = FakeEc2.start(InstantSource.system());
+    private final FakeDigitalOcean ocean = FakeDigitalOcean.start(InstantSource.system());
+    private final Datacentre.Ground ground;
+    private final Services services;
+    private final Laptop laptop;
+    private final List<Datacentre> clouds;
+    private final Map<String, String> environment;
+    private @Nullable OwnServer server;
+
+    private CloudBed(Datacentre.Ground ground) throws InterruptedException {
+        this.ground = ground;
+        services = Services.start(ground.internet(), ground.image().packages());
+        laptop = Laptop.connect(ground.internet());
+        ec2.route(addresses(Wiring.INSTANCES));
+        ec2.faults().delay(CHANGE);
+        ocean.route(addresses(Wiring.DROPLETS));
+        ocean.faults().delays(new Faults.Delays(CHANGE, CHANGE, CHANGE, CHANGE, CHANGE));
+        clouds =
+                List.of(
+                        Datacentre.open(ground, Wiring.EC2, ec2::guests),
+                        Datacentre.open(ground, Wiring.DIGITALOCEAN, ocean::guests));
+        environment =
+                Map.of(
+                        "AWS_ENDPOINT_URL_EC2",
+                        laptop.publish(ec2.endpoint()).toString(),
+                        "AWS_ACCESS_KEY_ID",
+                        FakeEc2.ACCESS_KEY,
+                        "AWS_SECRET_ACCESS_KEY",
+                        "secret",
+                        "DIGITALOCEAN_API_URL",
+                        laptop.publish(ocean.endpoint()).toString(),
+                        "DIGITALOCEAN_ACCESS_TOKEN",
+                        FakeDigitalOcean.TOKEN,
+                        "BELT_ADDRESS_URL",
+                        Services.OWN_ADDRESS,
+                        "NO_PROXY",
+                        "*",
+                        "no_proxy",
+                        "*");
+    }
+
+    /// @param clone the clone of belt
+    /// @param folder for the machines' disks
+    public static CloudBed start(Path clone, Path folder) throws IOException, InterruptedException {
+        Laptop.requireNoNetwork();
+        Image image = Image.ensure(clone);
+        return new CloudBed(
+                new Datacentre.Ground(
+                        Internet.create(),
+                        image,
+                        Files.createDirectories(folder),
+                        new AtomicInteger()));
+    }
+
+    /// No address is given out twice.
+    private static Supplier<String> addresses(Cidr range) {
+        var last = new AtomicInteger(9);
+        return () -> range.addressAt(last.incrementAndGet());
+    }
+
+    /// The variables that lead belt to these clouds.
+    public Map<String, String> environment() {
+        return environment;
+    }
+
+    public FakeEc2 ec2() {
+        return ec2;
+    }
+
+    public FakeDigitalOcean ocean() {
+        return ocean;
+    }
+
+    /// The server in the office; the first call boots it.
+    public OwnServer ownServer() throws IOException, InterruptedException {
+        if (server == null) {
+            server = OwnServer.start(ground);
+            server.awaitBoot();
+        }
+        return server;
+    }
+
+    /// Records all that crosses between sites, and between them and the operator.
+    public Capture captureBetweenSites() throws IOException, InterruptedException {
+        return capture(Internet.PUBLIC);
+    }
+
+    /// Records what the machines of a guest's VPC send each other.
+    public Capture captureInside(CloudGuest guest) throws IOException, InterruptedException {
+        return capture(ground.internet().vpc(guest.addresses().vpc()));
+    }
+
+    private Capture capture(String bridge) throws IOException, InterruptedException {
+        Path file = Files.createTempFile(ground.folder(), bridge, ".pcap");
+        return Capture.start(ground.internet().namespace(), bridge, file);
+    }
+
+    /// Runs a script as root on every running host, without its network: for a failed test.
+    public String askAll(String script) throws InterruptedException {
+        var hosts = new TreeMap<String, Host>();
+        clouds.forEach(cloud -> hosts.putAll(cloud.hosts()));
+        if (server != null) {
+            hosts.put("server", server.host());
+        }
+        var text = new StringBuilder();
+        for (var host : hosts.entrySet()) {
+            for (long init : host.getValue().machine().findInit().stream().toList()) {
+                Command.Result said =
+                        Command.of("nsenter", "--all", "--target", "" + init, "sh", "-c", script)
+                                .run();
+                text.append("\n> ")
+                        .append(host.getKey())
+                        .append('\n')
+                        .append(said.out())
+                        .append(said.err());
+            }
+        }
+        return text.toString();
+    }
+
+    /// Removes all of it.
+    public void close() throws InterruptedException {
+        ec2.close();
+        ocean.close();
+        for (Datacentre cloud : clouds) {
+            cloud.close();
+        }
+        if (server != null) {
+            server.remove();
+        }
+        laptop.disconnect();
+        services.close();
+        ground.internet().namespace().remove();
+    }
+}

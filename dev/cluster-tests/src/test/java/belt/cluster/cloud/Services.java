@@ -1,0 +1,61 @@
+package belt.cluster.cloud;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Executors;
+
+/// What belt and its machines expect of the internet: packages, and a service that tells a caller its address.
+final class Services implements AutoCloseable {
+    static final String ADDRESS = "198.51.100.1";
+    static final String APT = "http://" + ADDRESS + "/apt";
+    static final String OWN_ADDRESS = "http://" + ADDRESS + "/address";
+
+    private final HttpServer server;
+
+    private Services(HttpServer server) {
+        this.server = server;
+    }
+
+    static Services start(Internet internet, Path packages) throws InterruptedException {
+        HttpServer server =
+                internet.namespace()
+                        .kernel()
+                        .call(() -> HttpServer.create(new InetSocketAddress(ADDRESS, 80), 0));
+        server.createContext("/apt/", exchange -> sendFile(exchange, packages));
+        server.createContext("/address", Services::tellAddress);
+        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        server.start();
+        return new Services(server);
+    }
+
+    private static void sendFile(HttpExchange exchange, Path folder) throws IOException {
+        try (exchange) {
+            String path = exchange.getRequestURI().getPath();
+            Path file = folder.resolve(path.substring(path.lastIndexOf('/') + 1));
+            if (!Files.isRegularFile(file)) {
+                exchange.sendResponseHeaders(404, -1);
+                return;
+            }
+            exchange.sendResponseHeaders(200, Files.size(file));
+            Files.copy(file, exchange.getResponseBody());
+        }
+    }
+
+    private static void tellAddress(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            String line = exchange.getRemoteAddress().getAddress().getHostAddress() + "\n";
+            exchange.sendResponseHeaders(200, line.length());
+            exchange.getResponseBody().write(line.getBytes(StandardCharsets.US_ASCII));
+        }
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}
