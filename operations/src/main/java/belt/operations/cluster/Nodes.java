@@ -30,7 +30,12 @@ public final class Nodes {
 
     /// Whether it is a server that belt did not create, which stays when belt forgets it.
     public static boolean isExternal(Machine machine) {
-        return machine.provider().equals("generic");
+        return isExternal(machine.provider());
+    }
+
+    /// Whether a provider's machines are such servers.
+    public static boolean isExternal(String provider) {
+        return provider.equals("generic");
     }
 
     /// The port of nodes' Docker API: `BELT_API_PORT` where they are reached through a port mapping.

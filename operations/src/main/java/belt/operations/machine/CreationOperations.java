@@ -7,6 +7,7 @@ import belt.core.Secret;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
+import belt.operations.cluster.ClusterSites;
 import belt.operations.cluster.MachineLabels;
 import belt.operations.cluster.OperateProblem;
 import belt.operations.creation.ClusterLedger;
@@ -134,6 +135,9 @@ public final class CreationOperations {
             List<Creation> earlier)
             throws InterruptedException {
         var known = new LinkedHashMap<String, Outcome<Machine>>();
+        if (plan.count() > 0 && plan.existing().isEmpty()) {
+            ClusterSites.begin(clusterContext.cluster());
+        }
         if (!plan.existing().isEmpty()) {
             takeUp(provider, plan.existing())
                     .forEach(machine ->

@@ -1,8 +1,10 @@
 package belt.operations.operator;
 
+import belt.operations.cluster.ClusterSites;
 import belt.operations.state.ClusterState;
 import belt.operations.state.Workspace;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /// What another operator gets: a folder in which `belt` and docker clients work with the cluster. It holds a `.belt` with
@@ -22,7 +24,9 @@ record OperatorFolder(ClusterState cluster, String operator) {
                         ? workspace.require(cluster.name())
                         : workspace.create(cluster.name(), cluster.config().driver(), Map.of());
         copy.save(cluster.config());
-        cluster.read("machines.jsonl").ifPresent(all -> copy.write("machines.jsonl", all));
+        for (String file : List.of("machines.jsonl", ClusterSites.MARK)) {
+            cluster.read(file).ifPresent(all -> copy.write(file, all));
+        }
         certificates.forEach(
                 (file, text) -> copy.writeSecret(copy.certificates().resolve(file), text));
         workspace.use(cluster.name());

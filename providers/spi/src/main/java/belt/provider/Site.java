@@ -12,6 +12,16 @@ public record Site(String name, List<String> ranges, boolean publicAddresses) {
         ranges = List.copyOf(ranges);
     }
 
+    /// Whether a text may name a site: it is written into scripts and files as it is.
+    public static boolean isName(String text) {
+        return text.matches("[A-Za-z0-9][A-Za-z0-9._/-]{0,127}");
+    }
+
+    /// The name that an operator's word means.
+    public static String named(String word) {
+        return word.equals("default") ? "" : word;
+    }
+
     /// A site's name for messages and tables.
     public static String shown(String name) {
         return name.isEmpty() ? "default" : name;

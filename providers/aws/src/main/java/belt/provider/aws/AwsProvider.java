@@ -18,6 +18,7 @@ import belt.provider.ProviderContext;
 import belt.provider.ProviderType;
 import belt.provider.RegionOffer;
 import belt.provider.Selection;
+import belt.provider.Site;
 import belt.provider.SizeOffer;
 import java.net.URI;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ final class AwsProvider implements MachineProvider {
     private final Ec2Regions regions;
     private final KnownRegions used;
     private final Types types;
+    private final Sites sites;
     private final Instances instances;
     private final SecurityGroups groups;
     private final Power power;
@@ -66,7 +68,8 @@ final class AwsProvider implements MachineProvider {
                         credentials,
                         new RequestThrottle(context.around(), limited(settings, credentials)));
         this.used = new KnownRegions(context.stateDir());
-        this.instances = new Instances(context, settings, types);
+        this.sites = new Sites(settings);
+        this.instances = new Instances(context, settings, types, sites);
         this.groups = new SecurityGroups(context, settings);
         this.power = new Power(context, regions, instances);
         this.planner = new Planner(context, settings, regions, types);
@@ -153,6 +156,15 @@ final class AwsProvider implements MachineProvider {
     }
 
     @Override
+    public List<Site> sites(CreateRequest request) throws InterruptedException {
+        var all = new ArrayList<Site>();
+        for (String region : planner.requireRegions(request)) {
+            all.add(sites.planned(regions.of(region)));
+        }
+        return all;
+    }
+
+    @Override
     public CreatePlan prepare(CreatePlan plan) throws InterruptedException {
         plan.batches().forEach(batch -> used.add(batch.spec().region()));
         return new Preparation(context, settings, regions, groups).run(plan);
@@ -163,6 +175,7 @@ final class AwsProvider implements MachineProvider {
             throws InterruptedException {
         Ec2Region region = regions.of(batch.spec().region());
         used.add(region.name());
+        sites.learn(region); // afterwards a failure would hide that the machines exist
         List<Instance> launched =
                 region.callOnceKnown(
                                 "RunInstances",

@@ -32,11 +32,13 @@ final class Instances {
     private final ProviderContext context;
     private final AwsSettings settings;
     private final Types types;
+    private final Sites sites;
 
-    Instances(ProviderContext context, AwsSettings settings, Types types) {
+    Instances(ProviderContext context, AwsSettings settings, Types types, Sites sites) {
         this.context = context;
         this.settings = settings;
         this.types = types;
+        this.sites = sites;
     }
 
     /// The existing instances of a region that match the filters, one call per page.
@@ -124,7 +126,8 @@ final class Instances {
             Ec2Region region,
             Instance instance,
             Types.@Nullable Type type,
-            Map<String, List<String>> names) {
+            Map<String, List<String>> names)
+            throws InterruptedException {
         Map<String, String> tags = Tags.read(instance.tags());
         String size = instance.instanceTypeAsString();
         MachineState state = state(instance);
@@ -139,6 +142,7 @@ final class Instances {
                 .resources(type == null ? 0 : type.memoryBytes(), type == null ? 0 : type.cpus())
                 .image(tags.getOrDefault(Tags.IMAGE, instance.imageId()))
                 .addresses(addresses(instance))
+                .network(sites.networkOf(region, instance))
                 .ssh(
                         sshUser(tags),
                         settings.sshPort(),

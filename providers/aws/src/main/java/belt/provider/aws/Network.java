@@ -45,6 +45,12 @@ final class Network {
         return vpc.isPresent() ? inVpc(region, vpc.get()) : List.of();
     }
 
+    /// The id of the VPC that the options mean; empty if the default VPC is not created yet.
+    Optional<String> chosenVpc(Ec2Region region) throws InterruptedException {
+        Optional<String> subnet = settings.options().find("subnet-id");
+        return subnet.isPresent() ? Optional.of(ofSubnet(region, subnet.get()).vpc()) : vpc(region);
+    }
+
     /// Creates the default VPC with a subnet in each zone, unless it exists by now, and returns its places.
     List<Place> make(Ec2Region region) throws InterruptedException {
         try {

@@ -57,8 +57,7 @@ final class Planner {
         Tags.check(spec, settings);
         settings.options().requireReadable("ssh-keypath");
         request.names().forEach(Planner::checkName);
-        List<String> where = regionsOf(request);
-        requireRegions(where);
+        List<String> where = requireRegions(request);
         List<String> names =
                 request.names().stream().filter(each -> !existing.contains(each)).toList();
         var present = new LinkedHashSet<>(request.names());
@@ -134,7 +133,9 @@ final class Planner {
         return List.of(one.isEmpty() ? settings.region() : one);
     }
 
-    private void requireRegions(List<String> wanted) throws InterruptedException {
+    /// The regions of a request, which the account must have.
+    List<String> requireRegions(CreateRequest request) throws InterruptedException {
+        List<String> wanted = regionsOf(request);
         Set<String> known = new LinkedHashSet<>();
         for (Region each : regions()) {
             known.add(each.regionName());
@@ -151,6 +152,7 @@ final class Planner {
                                         : "did you mean " + String.join(", ", nearest));
             }
         }
+        return wanted;
     }
 
     /// The regions that the account can use.

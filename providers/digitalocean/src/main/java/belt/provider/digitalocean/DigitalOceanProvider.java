@@ -18,6 +18,7 @@ import belt.provider.ProviderContext;
 import belt.provider.ProviderType;
 import belt.provider.RegionOffer;
 import belt.provider.Selection;
+import belt.provider.Site;
 import belt.provider.SizeOffer;
 import java.io.IOException;
 import java.util.Collection;
@@ -59,9 +60,10 @@ final class DigitalOceanProvider implements MachineProvider {
         var api = new Api(http, settings, token, context.around());
         this.vendor = new Vendor(http, token, api);
         this.catalogue = new Catalogue(api, vendor);
-        this.droplets = new Droplets(context, settings, api);
+        var vpcs = new Vpcs(api);
+        this.droplets = new Droplets(context, settings, api, vpcs);
         this.keys = new Keys(vendor, settings, context.cluster());
-        this.planner = new Planner(context, settings, api, catalogue, keys);
+        this.planner = new Planner(context, settings, vpcs, catalogue, keys);
         this.power =
                 new Power(
                         context,
@@ -130,6 +132,11 @@ final class DigitalOceanProvider implements MachineProvider {
         Set<String> there =
                 list(Selection.cluster()).stream().map(Machine::name).collect(Collectors.toSet());
         return planner.plan(request, there);
+    }
+
+    @Override
+    public List<Site> sites(CreateRequest request) throws InterruptedException {
+        return planner.sites(request);
     }
 
     /// Uploads the cluster's key if it is missing: once for all batches. A cluster that has neither machines nor

@@ -3,6 +3,7 @@ package belt.provider.digitalocean;
 import belt.core.BeltException;
 import belt.provider.Batch;
 import belt.provider.Machine;
+import belt.provider.MachineNetwork;
 import belt.provider.MachineSpec;
 import belt.provider.MachineState;
 import belt.provider.ProviderContext;
@@ -19,6 +20,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and changes droplets, with 64-bit ids.
@@ -28,11 +31,13 @@ final class Droplets {
     private final ProviderContext context;
     private final Settings settings;
     private final Api api;
+    private final Vpcs vpcs;
 
-    Droplets(ProviderContext context, Settings settings, Api api) {
+    Droplets(ProviderContext context, Settings settings, Api api, Vpcs vpcs) {
         this.context = context;
         this.settings = settings;
         this.api = api;
+        this.vpcs = vpcs;
     }
 
     /// A droplet.
@@ -46,14 +51,15 @@ final class Droplets {
     /// @param gpus whether to list those too
     List<Droplet> tagged(String tag, boolean gpus) throws InterruptedException {
         var byId = new LinkedHashMap<String, Droplet>();
+        Function<JsonObject, Droplet> read = reader();
         // machines created or removed between two pages shift the others: some appear twice
         String query = "?tag_name=" + URLEncoder.encode(tag, StandardCharsets.UTF_8);
-        api.all(PATH + query, "droplets", this::read)
+        api.all(PATH + query, "droplets", read)
                 .forEach(each -> byId.put(each.machine().id(), each));
         if (gpus) {
             api.all(PATH + "?type=gpus", "droplets", each -> each).stream()
                     .filter(each -> carries(each, tag))
-                    .map(each -> Api.read(PATH, each, this::read))
+                    .map(each -> Api.read(PATH, each, read))
                     .forEach(each -> byId.put(each.machine().id(), each));
         }
         return List.copyOf(byId.values());
@@ -67,9 +73,10 @@ final class Droplets {
     /// One droplet; empty if it does not exist.
     Optional<Droplet> find(String id) throws InterruptedException {
         String path = PATH + "/" + id;
+        Function<JsonObject, Droplet> read = reader();
         try {
             JsonObject answer = api.get(path);
-            return Optional.of(Api.read(path, Api.object(answer, "droplet", path), this::read));
+            return Optional.of(Api.read(path, Api.object(answer, "droplet", path), read));
         } catch (BeltException.NotFound e) {
             return Optional.empty();
         }
@@ -132,10 +139,12 @@ final class Droplets {
     /// @throws BeltException.Unreachable `provider.outcome-unknown` if it may have taken effect
     List<Machine> create(Batch batch) throws InterruptedException {
         String call = "POST " + PATH;
+        Function<JsonObject, Droplet> read =
+                reader(); // afterwards a failure would hide that they exist
         JsonObject answer;
         try {
             answer = api.call("POST", PATH, body(batch));
-            return Api.read(call, answer, this::made);
+            return Api.read(call, answer, each -> made(each, read));
         } catch (BeltException.Unreachable e) {
             Throwable cause = e.getCause();
             boolean never =
@@ -151,9 +160,9 @@ final class Droplets {
         }
     }
 
-    private List<Machine> made(JsonObject answer) {
+    private static List<Machine> made(JsonObject answer, Function<JsonObject, Droplet> read) {
         return Api.list(answer, "droplets", "POST " + PATH).stream()
-                .map(each -> read(each.getAsJsonObject()).machine())
+                .map(each -> read.apply(each.getAsJsonObject()).machine())
                 .toList();
     }
 
@@ -234,7 +243,12 @@ final class Droplets {
         return array;
     }
 
-    private Droplet read(JsonObject from) {
+    private Function<JsonObject, Droplet> reader() throws InterruptedException {
+        List<Vpcs.Vpc> known = vpcs.visible();
+        return from -> read(from, known);
+    }
+
+    private Droplet read(JsonObject from, List<Vpcs.Vpc> known) {
         List<String> tags =
                 from.getAsJsonArray("tags").asList().stream()
                         .map(JsonElement::getAsString)
@@ -257,6 +271,7 @@ final class Droplets {
                                 from.get("memory").getAsLong() << 20, from.get("vcpus").getAsInt())
                         .image(image(from.get("image")))
                         .addresses(addresses)
+                        .network(network(from, known))
                         .ssh(settings.sshUser(), settings.sshPort(), settings.keyPath())
                         .state(state(status, busy, addresses), reason(status))
                         .labels(Tags.labelsIn(tags))
@@ -279,19 +294,31 @@ final class Droplets {
         return "";
     }
 
+    private static MachineNetwork network(JsonObject droplet, List<Vpcs.Vpc> known) {
+        String region = droplet.getAsJsonObject("region").get("slug").getAsString();
+        String vpc = droplet.get("vpc_uuid") instanceof JsonPrimitive id ? id.getAsString() : "";
+        JsonObject networks = droplet.getAsJsonObject("networks");
+        return new MachineNetwork(
+                Vpcs.siteName(known, region, vpc),
+                addresses(networks, "private", "v4").findFirst().orElse(""),
+                addresses(networks, "public", "v4").findFirst().orElse(""));
+    }
+
+    private static Stream<String> addresses(JsonObject networks, String type, String family) {
+        return networks.get(family) instanceof JsonArray list
+                ? list.asList().stream()
+                        .map(JsonElement::getAsJsonObject)
+                        .filter(each -> each.get("type").getAsString().equals(type))
+                        .map(each -> each.get("ip_address").getAsString())
+                : Stream.empty();
+    }
+
     /// Public before private, IPv4 before IPv6.
     private static List<String> addresses(JsonObject networks) {
         var addresses = new ArrayList<String>();
         for (String type : List.of("public", "private")) {
             for (String family : List.of("v4", "v6")) {
-                if (networks.get(family) instanceof JsonArray list) {
-                    for (JsonElement each : list) {
-                        JsonObject network = each.getAsJsonObject();
-                        if (network.get("type").getAsString().equals(type)) {
-                            addresses.add(network.get("ip_address").getAsString());
-                        }
-                    }
-                }
+                addresses(networks, type, family).forEach(addresses::add);
             }
         }
         return addresses;

@@ -7,11 +7,10 @@ import belt.provider.CreateRequest;
 import belt.provider.MachineSpec;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderProblem;
+import belt.provider.Site;
 import belt.provider.SizeOffer;
-import com.google.gson.JsonObject;
 import com.myjeeva.digitalocean.pojo.Image;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -30,14 +29,14 @@ final class Planner {
 
     private final ProviderContext context;
     private final Settings settings;
-    private final Api api;
+    private final Vpcs vpcs;
     private final Catalogue catalogue;
     private final Keys keys;
 
-    Planner(ProviderContext context, Settings settings, Api api, Catalogue catalogue, Keys keys) {
+    Planner(ProviderContext context, Settings settings, Vpcs vpcs, Catalogue catalogue, Keys keys) {
         this.context = context;
         this.settings = settings;
-        this.api = api;
+        this.vpcs = vpcs;
         this.catalogue = catalogue;
         this.keys = keys;
     }
@@ -146,40 +145,16 @@ final class Planner {
 
     /// The requested VPC; nothing for the region's default.
     private Map<String, String> network(String region) throws InterruptedException {
-        if (settings.network().isEmpty()) {
-            return Map.of();
+        return settings.network().isEmpty()
+                ? Map.of()
+                : Map.of("vpc", vpcs.require(region, settings.network()).id());
+    }
+
+    List<Site> sites(CreateRequest request) throws InterruptedException {
+        var sites = new ArrayList<Site>();
+        for (String region : regions(request)) {
+            sites.add(vpcs.planned(region.toLowerCase(Locale.ROOT), settings.network()));
         }
-        record Network(String id, String name, String region) {}
-        List<Network> all =
-                api.all(
-                        "/v2/vpcs",
-                        "vpcs",
-                        (JsonObject each) ->
-                                new Network(
-                                        each.get("id").getAsString(),
-                                        each.get("name").getAsString(),
-                                        each.get("region").getAsString()));
-        String word = settings.network().toLowerCase(Locale.ROOT);
-        var found = new HashMap<String, String>();
-        for (Network each : all) {
-            boolean meant = each.id().equals(word) || each.name().equalsIgnoreCase(word);
-            if (meant && each.region().equals(region)) {
-                found.put("vpc", each.id());
-            }
-        }
-        if (found.isEmpty()) {
-            throw new BeltException.InvalidInput(
-                            DigitalOceanProblem.NETWORK,
-                            "region " + region + " has no VPC " + settings.network())
-                    .withDetail(
-                            "it has "
-                                    + String.join(
-                                            ", ",
-                                            all.stream()
-                                                    .filter(each -> each.region().equals(region))
-                                                    .map(Network::name)
-                                                    .toList()));
-        }
-        return found;
+        return sites;
     }
 }

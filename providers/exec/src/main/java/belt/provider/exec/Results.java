@@ -5,10 +5,12 @@ import belt.provider.FirewallPlan;
 import belt.provider.FirewallRule;
 import belt.provider.ImageOffer;
 import belt.provider.Machine;
+import belt.provider.MachineNetwork;
 import belt.provider.MachineSize;
 import belt.provider.MachineState;
 import belt.provider.Price;
 import belt.provider.RegionOffer;
+import belt.provider.Site;
 import belt.provider.SizeOffer;
 import java.math.BigDecimal;
 import java.util.List;
@@ -30,6 +32,7 @@ final class Results {
                 .resources(from.number("memoryBytes", 0), from.count("cpus", 0))
                 .image(from.text("image", ""))
                 .addresses(from.texts("addresses"))
+                .network(network(from))
                 .ssh(ssh.text("user", "root"), port(ssh), keyFile.isEmpty() ? null : keyFile)
                 .state(state, reason.isEmpty() ? null : reason)
                 .hostKeys(from.texts("hostKeys"))
@@ -38,6 +41,19 @@ final class Results {
                 .batch(from.text("batch", ""))
                 .pricePerHour(from.decimal("pricePerHour"))
                 .build();
+    }
+
+    private static MachineNetwork network(Fields from) {
+        String site = from.text("site", "");
+        if (!site.isEmpty() && !Site.isName(site)) {
+            throw new ProtocolException(
+                    "sent "
+                            + from.at()
+                            + ".site that is no name (letters, digits, . _ / -): "
+                            + site);
+        }
+        return new MachineNetwork(
+                Site.named(site), from.text("clusterAddress", ""), from.text("publicAddress", ""));
     }
 
     private static int port(Fields ssh) {

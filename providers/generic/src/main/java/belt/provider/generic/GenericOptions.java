@@ -24,10 +24,7 @@ record GenericOptions(
     /// @throws BeltException.InvalidInput for an invalid address or port
     static GenericOptions read(ProviderOptions options, List<String> names) {
         int port = options.find("ssh-port").map(Address::port).orElse(0);
-        List<String> listed =
-                Arrays.stream(options.get("address", "").split("[,\\s]+"))
-                        .filter(each -> !each.isEmpty())
-                        .toList();
+        List<String> listed = list(options, "address");
         var addresses = new LinkedHashMap<String, Address>();
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i);
@@ -43,6 +40,13 @@ record GenericOptions(
                 addresses,
                 options.find("ssh-user").orElse(null),
                 options.find("ssh-key").map(GenericOptions::key).orElse(null));
+    }
+
+    /// The words of an option that has one for each machine.
+    static List<String> list(ProviderOptions options, String key) {
+        return Arrays.stream(options.get(key, "").split("[,\\s]+"))
+                .filter(each -> !each.isEmpty())
+                .toList();
     }
 
     /// An absolute path, independent of the working directory.

@@ -10,6 +10,7 @@ import belt.provider.Batch;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
 import belt.provider.Machine;
+import belt.provider.MachineNetwork;
 import belt.provider.MachineProvider;
 import belt.provider.MachineSize;
 import belt.provider.MachineSpec;
@@ -20,6 +21,7 @@ import belt.provider.ProviderOptions;
 import belt.provider.ProviderProblem;
 import belt.provider.ProviderType;
 import belt.provider.Selection;
+import belt.provider.Site;
 import belt.provider.sshconfig.SshConfig;
 import belt.provider.sshconfig.SshHost;
 import java.io.IOException;
@@ -32,6 +34,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -82,15 +85,20 @@ final class GenericProvider implements MachineProvider {
         var fresh = new ArrayList<String>();
         var notes = new ArrayList<String>();
         var logins = new LinkedHashMap<String, String>();
+        Map<String, MachineNetwork> networks = NetworkOptions.read(options, request.names());
         for (String name : request.names()) {
+            MachineNetwork network = networks.getOrDefault(name, MachineNetwork.UNKNOWN);
             if (Files.exists(folder().resolve(name))) {
                 existing.add(name);
                 GenericRecord.find(folder().resolve(name))
-                        .flatMap(record -> ignoredLogin(record, read))
+                        .flatMap(record ->
+                                ignoredLogin(record, read)
+                                        .or(() -> ignoredNetwork(record, network)))
                         .ifPresent(notes::add);
             } else {
                 fresh.add(name);
                 logins.putAll(read.require(name, config()).resolved(name));
+                logins.putAll(NetworkOptions.entries(network, "." + name));
             }
         }
         String key = read.keyFile();
@@ -105,8 +113,22 @@ final class GenericProvider implements MachineProvider {
     }
 
     @Override
+    public List<Site> sites(CreateRequest request) {
+        GenericOptions read = GenericOptions.read(options, request.names());
+        return NetworkOptions.read(options, request.names()).entrySet().stream()
+                .filter(each -> read.addresses().containsKey(each.getKey()))
+                .map(each ->
+                        NetworkOptions.site(
+                                each.getValue(),
+                                read.require(each.getKey(), config()).address().host()))
+                .distinct()
+                .toList();
+    }
+
+    @Override
     public void amend(CreateRequest request, Set<String> names) {
         GenericOptions read = GenericOptions.read(options, request.names());
+        Map<String, MachineNetwork> networks = NetworkOptions.read(options, request.names());
         List<GenericRecord> all = names.isEmpty() ? List.of() : records(folder());
         Set<Address> taken =
                 all.stream().map(each -> each.login().address()).collect(Collectors.toSet());
@@ -117,10 +139,19 @@ final class GenericProvider implements MachineProvider {
                 if (login.address().equals(record.login().address())
                         || !taken.contains(login.address())) {
                     record.with(login, Objects.requireNonNullElse(read.keyFile(), ""))
+                            .with(networks.getOrDefault(record.name(), record.network()))
                             .write(folder().resolve(record.name()));
                 }
             }
         }
+    }
+
+    private static Optional<String> ignoredNetwork(GenericRecord record, MachineNetwork wanted) {
+        return wanted.equals(MachineNetwork.UNKNOWN) || wanted.equals(record.network())
+                ? Optional.empty()
+                : Optional.of(
+                        "%1$s keeps its site and addresses: to change them, belt rm %1$s and create it again"
+                                .formatted(record.name()));
     }
 
     /// A note if the options name another address, account or key than a machine's record, which stays.
@@ -223,7 +254,8 @@ final class GenericProvider implements MachineProvider {
                 Login.of(name, batch.spec().resolved(), options.get("ssh-user", "root")),
                 batch.spec().resolved().getOrDefault(KEY, options.get(KEY, "")),
                 batch.spec().labels(),
-                context.around().clock().instant());
+                context.around().clock().instant(),
+                NetworkOptions.of(batch.spec().resolved(), "." + name));
     }
 
     /// Read on first use.

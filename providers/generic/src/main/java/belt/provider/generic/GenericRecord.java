@@ -1,6 +1,7 @@
 package belt.provider.generic;
 
 import belt.provider.Machine;
+import belt.provider.MachineNetwork;
 import belt.provider.MachineState;
 import belt.provider.RecordFile;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param keyFile the private key's file; empty for the cluster's own
 /// @param labels the operator's labels
 /// @param createdAt when it was added
+/// @param network where other machines reach it, in the operator's words
 record GenericRecord(
         String id,
         String name,
@@ -31,7 +33,8 @@ record GenericRecord(
         Login login,
         String keyFile,
         Map<String, String> labels,
-        Instant createdAt) {
+        Instant createdAt,
+        MachineNetwork network) {
     private static final String KIND = "belt-generic-machine";
     private static final String LABEL = "label.";
 
@@ -41,7 +44,21 @@ record GenericRecord(
 
     GenericRecord with(Login otherLogin, String otherKeyFile) {
         return new GenericRecord(
-                id, name, cluster, batch, size, otherLogin, otherKeyFile, labels, createdAt);
+                id,
+                name,
+                cluster,
+                batch,
+                size,
+                otherLogin,
+                otherKeyFile,
+                labels,
+                createdAt,
+                network);
+    }
+
+    GenericRecord with(MachineNetwork other) {
+        return new GenericRecord(
+                id, name, cluster, batch, size, login, keyFile, labels, createdAt, other);
     }
 
     Machine toMachine(MachineState state, @Nullable String reason) {
@@ -51,6 +68,7 @@ record GenericRecord(
                 .addresses(List.of(login.address().host()))
                 .ssh(login.user(), login.address().port(), keyFile.isEmpty() ? null : keyFile)
                 .sshAlias(login.isAlias() ? login.alias() : null)
+                .network(network)
                 .state(state, reason)
                 .labels(labels)
                 .createdAt(createdAt)
@@ -72,6 +90,7 @@ record GenericRecord(
             entries.put("ssh-alias", login.alias());
         }
         entries.put("key-file", keyFile);
+        entries.putAll(NetworkOptions.entries(network, ""));
         entries.put("created-at", createdAt.toString());
         labels.forEach((key, value) -> entries.put(LABEL + key, value));
         new RecordFile(KIND, entries).write(file);
@@ -98,7 +117,8 @@ record GenericRecord(
                 login(record, file),
                 record.require("key-file", file),
                 labels,
-                Instant.parse(record.require("created-at", file)));
+                Instant.parse(record.require("created-at", file)),
+                NetworkOptions.of(record.entries(), ""));
     }
 
     private static Login login(RecordFile record, Path file) {

@@ -33,6 +33,16 @@ public final class GenericType implements ProviderType {
                         .flag("generic-ip-address")
                         .env("GENERIC_IP_ADDRESS"),
                 ProviderOption.of("address.*", "the address of one machine, as in address.web1"),
+                ProviderOption.of(
+                        NetworkOptions.CLUSTER,
+                        "where other nodes reach them: addresses, interfaces or host names; else address"),
+                ProviderOption.of(NetworkOptions.CLUSTER + ".*", "the same for one machine"),
+                ProviderOption.of(
+                        NetworkOptions.PUBLIC,
+                        "where other sites reach them, if a router translates it"),
+                ProviderOption.of(NetworkOptions.PUBLIC + ".*", "the same for one machine"),
+                ProviderOption.of(NetworkOptions.SITE, "a name for the network that they share"),
+                ProviderOption.of(NetworkOptions.SITE + ".*", "the same for one machine"),
                 ProviderOption.of("ssh-user", "the account to log in as, root or one with sudo")
                         .flag("generic-ssh-user")
                         .env("GENERIC_SSH_USER"),
