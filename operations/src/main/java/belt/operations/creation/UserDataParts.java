@@ -1,5 +1,6 @@
 package belt.operations.creation;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -38,9 +39,23 @@ public final class UserDataParts {
     }
 
     private static String part(String document) {
-        return beginsWith(document, MIME)
-                ? document.strip()
-                : "Content-Type: " + type(document) + "; charset=\"utf-8\"\n\n" + document.strip();
+        String text = document.strip();
+        if (beginsWith(document, MIME)) {
+            return text;
+        }
+        String header = "Content-Type: " + type(document) + "; charset=\"utf-8\"\n";
+        return text.chars().allMatch(each -> each < 0x80)
+                ? header + "\n" + text
+                : header + "Content-Transfer-Encoding: quoted-printable\n\n" + quoted(text);
+    }
+
+    /// cloud-init drops a part that has bytes beyond ASCII. Lines are not folded: they may hold placeholders.
+    private static String quoted(String text) {
+        var quoted = new StringBuilder();
+        for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
+            quoted.append(each < 0 || each == '=' ? "=%02X".formatted(each) : (char) each);
+        }
+        return quoted.toString();
     }
 
     private static boolean beginsWith(String document, List<String> beginnings) {

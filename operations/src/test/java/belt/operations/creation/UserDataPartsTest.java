@@ -31,6 +31,12 @@ class UserDataPartsTest {
     }
 
     @Test
+    void aPartBeyondAsciiIsEncoded() {
+        assertThat(UserDataParts.of(CONFIG, "#!/bin/sh\ntown=Köln\n"))
+                .contains("Encoding: quoted-printable\n\n#!/bin/sh\ntown=3DK=C3=B6ln\n--belt");
+    }
+
+    @Test
     void anArchiveGoesInWholeBehindAnotherBoundary() {
         String inner = UserDataParts.of(CONFIG, SCRIPT);
         assertThat(UserDataParts.of(CONFIG, inner))
