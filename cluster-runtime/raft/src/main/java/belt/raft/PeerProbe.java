@@ -52,7 +52,7 @@ final class PeerProbe {
                     "manager "
                             + id
                             + " does not answer at "
-                            + address
+                            + settings.member().reach().apply(address)
                             + ": "
                             + RatisFailures.root(e).getMessage(),
                     e);

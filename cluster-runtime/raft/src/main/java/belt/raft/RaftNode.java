@@ -50,6 +50,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
 
     private final RaftSettings settings;
     private final StateFolder folder;
+    private final PeerResolver resolver;
     private final RaftServer server;
     private final RaftServer.Division division;
     private final Leadership leadership;
@@ -63,6 +64,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
     private RaftNode(
             RaftSettings settings,
             StateFolder folder,
+            PeerResolver resolver,
             RaftServer server,
             Leadership leadership,
             StoreMachine machine,
@@ -70,6 +72,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
             throws IOException {
         this.settings = settings;
         this.folder = folder;
+        this.resolver = resolver;
         this.server = server;
         this.leadership = leadership;
         RaftGroupId group = groupId(settings.member().cluster());
@@ -88,7 +91,8 @@ public final class RaftNode implements Proposer, AutoCloseable {
                         server,
                         leadership::leading,
                         () -> !leadership.stopped() && division.getInfo().getLeaderId() == null,
-                        status::peers);
+                        status::peers,
+                        settings.member().reach());
         stalled =
                 new StalledLeader(
                         leadership::unready,
@@ -149,6 +153,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
         var leadership = new Leadership(settings, store, listener, mode == StartMode.JOIN);
         var machine = new StoreMachine(store, leadership, mark, settings.cipher());
         var appends = new AppendInterceptor();
+        var resolver = PeerResolver.register(settings.member().reach());
         RaftServer server = null;
         try {
             server =
@@ -159,7 +164,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
                             RatisProperties.of(settings, folder.removed().toFile(), alone),
                             appends);
             server.start();
-            var node = new RaftNode(settings, folder, server, leadership, machine, clock);
+            var node = new RaftNode(settings, folder, resolver, server, leadership, machine, clock);
             mark.attach(
                     () -> node.division.getRaftLog().getFlushIndex(),
                     index -> node.division.getRaftLog().getTermIndex(index));
@@ -173,6 +178,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
                 closeQuietly(server);
             }
             mark.close();
+            resolver.close();
             throw e;
         }
     }
@@ -389,6 +395,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
     public void close() {
         leadership.stop();
         connections.close();
+        resolver.close();
         stalled.close();
         groupCommit.close();
         closeQuietly(server);

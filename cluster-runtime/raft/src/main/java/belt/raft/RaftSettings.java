@@ -5,6 +5,7 @@ import belt.model.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +44,19 @@ public record RaftSettings(
     /// @param address host:port by which the other managers reach it; stored in the log
     /// @param bindHost the local address to listen on
     /// @param bindPort the local port to listen on, 2378 on a node
+    /// @param reach where this manager calls another, by the address that the log has for it
     public record Member(
-            ClusterId cluster, NodeId id, String address, String bindHost, int bindPort) {}
+            ClusterId cluster,
+            NodeId id,
+            String address,
+            String bindHost,
+            int bindPort,
+            UnaryOperator<String> reach) {
+        /// One that calls the others at their stored addresses.
+        public Member(ClusterId cluster, NodeId id, String address, String bindHost, int bindPort) {
+            this(cluster, id, address, bindHost, bindPort, UnaryOperator.identity());
+        }
+    }
 
     /// @param keys read at every handshake, so that a renewed certificate is used at once
     /// @param trust must refuse everything but managers of this cluster

@@ -3,7 +3,6 @@ package belt.raft;
 import belt.core.Deadline;
 import belt.model.NodeId;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
@@ -33,6 +33,7 @@ final class StaleConnections implements AutoCloseable {
     private final BooleanSupplier leading;
     private final BooleanSupplier leaderless;
     private final Supplier<Iterable<RaftStatus.Peer>> peers;
+    private final UnaryOperator<String> reach;
     private final Map<NodeId, Deadline> replaced = new HashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread;
@@ -41,7 +42,9 @@ final class StaleConnections implements AutoCloseable {
             RaftServer server,
             BooleanSupplier leading,
             BooleanSupplier leaderless,
-            Supplier<Iterable<RaftStatus.Peer>> peers) {
+            Supplier<Iterable<RaftStatus.Peer>> peers,
+            UnaryOperator<String> reach) {
+        this.reach = reach;
         this.server = server;
         this.leading = leading;
         this.leaderless = leaderless;
@@ -53,8 +56,9 @@ final class StaleConnections implements AutoCloseable {
             RaftServer server,
             BooleanSupplier leading,
             BooleanSupplier leaderless,
-            Supplier<Iterable<RaftStatus.Peer>> peers) {
-        var watch = new StaleConnections(server, leading, leaderless, peers);
+            Supplier<Iterable<RaftStatus.Peer>> peers,
+            UnaryOperator<String> reach) {
+        var watch = new StaleConnections(server, leading, leaderless, peers, reach);
         watch.thread.start();
         return watch;
     }
@@ -81,7 +85,9 @@ final class StaleConnections implements AutoCloseable {
 
     private void check(RaftStatus.Peer peer, boolean silent) {
         Deadline patience = replaced.get(peer.id());
-        if (silent && (patience == null || patience.passed()) && accepts(peer.address())) {
+        if (silent
+                && (patience == null || patience.passed())
+                && accepts(reach.apply(peer.address()))) {
             LOG.info(
                     "replacing the connection to manager {}: it is silent, but can be reached",
                     peer.id());
@@ -95,12 +101,8 @@ final class StaleConnections implements AutoCloseable {
     }
 
     private static boolean accepts(String address) {
-        int colon = address.lastIndexOf(':');
-        String host = address.substring(0, colon).replaceAll("[\\[\\]]", "");
         try (var socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1))),
-                    (int) CONNECT.toMillis());
+            socket.connect(PeerResolver.resolve(address), (int) CONNECT.toMillis());
             return true;
         } catch (IOException _) {
             return false;

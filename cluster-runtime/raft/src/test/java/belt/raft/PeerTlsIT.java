@@ -65,6 +65,37 @@ class PeerTlsIT {
                 .addMember(joiner.id(), joiner.settings.member().address(), TestManager.TIMEOUT);
     }
 
+    /// As one of another site: nothing listens at the address that the log has for it.
+    private TestManager elsewhere(String name) {
+        RaftSettings plain = TestManager.settings(cluster, directory.resolve(name));
+        RaftSettings.Member own = plain.member();
+        var member =
+                new RaftSettings.Member(
+                        cluster,
+                        own.id(),
+                        "127.0.0.99:" + own.bindPort(),
+                        own.bindHost(),
+                        own.bindPort(),
+                        stored -> stored.replace("127.0.0.99:", "127.0.0.1:"));
+        var current = new CurrentIdentity(identity(CertificateRole.MANAGER, own.id().value()));
+        return new TestManager(withTls(RaftSettings.of(member, plain.directory(), null), current));
+    }
+
+    @Test
+    void managersAreCalledAtOtherAddressesThanTheStoredOnes() throws Exception {
+        try (var first = elsewhere("a").start(StartMode.NEW_CLUSTER);
+                var second = elsewhere("b").start(StartMode.JOIN)) {
+            first.leading();
+            add(first, second);
+
+            // needs the vote of both
+            assertThat(Samples.put(first.node(), "a")).isInstanceOf(TxResult.Committed.class);
+            assertThat(first.node().status().peers())
+                    .singleElement()
+                    .satisfies(peer -> assertThat(peer.address()).startsWith("127.0.0.99:"));
+        }
+    }
+
     @Test
     void managersReplicateAndAWorkerIsRefused() throws Exception {
         try (var first = manager("a", CertificateRole.MANAGER).start(StartMode.NEW_CLUSTER);
