@@ -107,6 +107,11 @@ public final class Agent implements AutoCloseable {
         return session.managers();
     }
 
+    /// As {@link Session#suggest}.
+    public void suggest(List<ManagerAddress> managers) {
+        session.suggest(managers);
+    }
+
     /// Drops the session and reconnects, because the certificate or the description changed.
     public void reconnect(String why) {
         session.reconnect(why);

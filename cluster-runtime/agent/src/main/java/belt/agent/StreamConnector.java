@@ -35,14 +35,26 @@ public final class StreamConnector implements Connector {
     private final StreamClient client;
     private final Supplier<NodeIdentity> identity;
     private final InstantSource clock;
+    private final String site;
 
     /// @param client shared by all sessions of a process
     /// @param identity the client certificate, read at every attempt
+    /// @param site this node's, which decides at which address a manager is called
     public StreamConnector(
-            StreamClient client, Supplier<NodeIdentity> identity, InstantSource clock) {
+            StreamClient client,
+            Supplier<NodeIdentity> identity,
+            InstantSource clock,
+            String site) {
+        this.site = site;
         this.client = client;
         this.identity = identity;
         this.clock = clock;
+    }
+
+    /// For a node of the default site.
+    public StreamConnector(
+            StreamClient client, Supplier<NodeIdentity> identity, InstantSource clock) {
+        this(client, identity, clock, "");
     }
 
     @Override
@@ -55,7 +67,7 @@ public final class StreamConnector implements Connector {
     private void connectNow(ManagerAddress manager, Duration timeout, Once listener) {
         try {
             DialOptions dialOptions =
-                    DialOptions.member(address(manager.cluster()), identity, clock)
+                    DialOptions.member(address(manager.clusterFrom(site)), identity, clock)
                             .within(timeout, TCP_TIMEOUT);
             client.connect(dialOptions, new Frames(listener));
         } catch (BeltException e) {

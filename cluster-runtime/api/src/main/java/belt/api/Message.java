@@ -5,6 +5,7 @@ import belt.core.Secret;
 import belt.model.AttachedContainer;
 import belt.model.Availability;
 import belt.model.ClusterId;
+import belt.model.Location;
 import belt.model.Network;
 import belt.model.NetworkAttachment;
 import belt.model.NodeDescription;
@@ -103,7 +104,29 @@ public sealed interface Message {
 
     /// @param cluster host:port for node streams
     /// @param api host:port of the Docker API; may be empty
-    record ManagerAddress(NodeId nodeId, String cluster, String api) {}
+    /// @param site the manager's site, in which these two addresses hold
+    /// @param publicAddress at which other sites reach it; empty if it has none
+    record ManagerAddress(
+            NodeId nodeId, String cluster, String api, String site, String publicAddress) {
+        /// A manager of the default site.
+        public ManagerAddress(NodeId nodeId, String cluster, String api) {
+            this(nodeId, cluster, api, "", "");
+        }
+
+        public Location location() {
+            return new Location(site, publicAddress);
+        }
+
+        /// Where a node of a site reaches its port for node streams.
+        public String clusterFrom(String ownSite) {
+            return location().reach(cluster, ownSite);
+        }
+
+        /// Where a node of a site reaches its Docker API.
+        public String apiFrom(String ownSite) {
+            return location().reach(api, ownSite);
+        }
+    }
 
     // ---- the session: one stream a node, mutual TLS ----
 
@@ -216,7 +239,13 @@ public sealed interface Message {
 
     /// @param address the task's node
     /// @param port the port on that node that leads to the task
-    record Backend(TaskId taskId, NodeId nodeId, String address, int port) {}
+    /// @param site that of the task's node
+    record Backend(TaskId taskId, NodeId nodeId, String address, int port, String site) {
+        /// On a node of the default site.
+        public Backend(TaskId taskId, NodeId nodeId, String address, int port) {
+            this(taskId, nodeId, address, port, "");
+        }
+    }
 
     /// ↑ A certificate for a new key, or with a new role.
     ///
@@ -389,7 +418,19 @@ public sealed interface Message {
     }
 
     /// @param port the UDP port of the cluster's VXLAN traffic
-    record NetworkDelivery(Network network, int port) {}
+    /// @param mtu the size of the largest packet that passes between any two nodes; 0 from older leaders
+    /// @param severalSites whether the cluster has more than one site
+    record NetworkDelivery(Network network, int port, int mtu, boolean severalSites) {
+        /// In a cluster of one site whose links are not known.
+        public NetworkDelivery(Network network, int port) {
+            this(network, port, 0, false);
+        }
+    }
+
+    /// How a node is reached from other sites.
+    ///
+    /// @param key its public WireGuard key; empty = no traffic between it and other sites
+    record SitePeer(Location location, String key) {}
 
     record EndpointKey(String network, String id) {}
 
@@ -403,6 +444,7 @@ public sealed interface Message {
     /// @param names names that resolve to this endpoint alone
     /// @param serving whether new connections may go there
     /// @param tunnelKey the public WireGuard key of its node if the network is encrypted; empty = no traffic to it
+    /// @param peer its node for other sites; null while the cluster has one site
     record Endpoint(
             EndpointKey key,
             long node,
@@ -411,7 +453,8 @@ public sealed interface Message {
             @Nullable ServiceId service,
             List<String> names,
             boolean serving,
-            String tunnelKey) {
+            String tunnelKey,
+            @Nullable SitePeer peer) {
         public Endpoint {
             addresses = List.copyOf(addresses);
             names = List.copyOf(names);
@@ -426,11 +469,16 @@ public sealed interface Message {
                 @Nullable ServiceId service,
                 List<String> names,
                 boolean serving) {
-            this(key, node, host, addresses, service, names, serving, "");
+            this(key, node, host, addresses, service, names, serving, "", null);
         }
 
         public Endpoint withTunnelKey(String other) {
-            return new Endpoint(key, node, host, addresses, service, names, serving, other);
+            return new Endpoint(key, node, host, addresses, service, names, serving, other, peer);
+        }
+
+        public Endpoint withPeer(@Nullable SitePeer other) {
+            return new Endpoint(
+                    key, node, host, addresses, service, names, serving, tunnelKey, other);
         }
     }
 
@@ -463,10 +511,22 @@ public sealed interface Message {
         public MeshPort {
             others = List.copyOf(others);
         }
+
+        /// Without the {@link #others} of other sites.
+        public MeshPort within(String site) {
+            List<Backend> near = others.stream().filter(each -> each.site().equals(site)).toList();
+            return new MeshPort(published, protocol, service, target, hidesClient, near);
+        }
     }
 
     /// @param node its number
-    record Gateway(long node, String host) {}
+    /// @param peer the node for other sites; null while the cluster has one site
+    record Gateway(long node, String host, @Nullable SitePeer peer) {
+        /// In a cluster of one site.
+        public Gateway(long node, String host) {
+            this(node, host, null);
+        }
+    }
 
     /// ↑ The node has applied all network updates up to this revision.
     record NetworksApplied(long revision) implements Message {}

@@ -207,6 +207,13 @@ public final class ClusterClient implements AutoCloseable {
                         .put(token.reveal(), "JoinToken"));
     }
 
+    /// Tells a node that has lost its managers where they answer now. One that has a session ignores it.
+    ///
+    /// @param managers their addresses with the cluster port, as this node reaches them
+    public void suggestManagers(List<String> managers) {
+        post("/belt/v1/managers", JsonObject.empty().put(managers, "Addresses"));
+    }
+
     public void leave(boolean force) {
         wire.ask("POST", "/swarm/leave" + (force ? "?force=1" : ""), NOTHING);
     }

@@ -18,6 +18,8 @@ import java.util.List;
 /// @param differences what others changed in the kernel, and what the kernel refuses
 /// @param disks of beltd and of the engine; empty if the node is too old to say
 /// @param engineProblem why the engine counts as dead; empty if it does not
+/// @param site the name of its site; empty for the default site
+/// @param tunnels the data paths of the nodes of other sites with which it shares a network
 public record NetworkFacts(
         String nodeId,
         String dataPath,
@@ -31,7 +33,9 @@ public record NetworkFacts(
         List<Overlap> overlaps,
         List<Difference> differences,
         List<Disk> disks,
-        String engineProblem) {
+        String engineProblem,
+        String site,
+        List<String> tunnels) {
     /// The file system of a folder that the node writes to.
     public record Disk(String folder, long freeBytes) {}
 
@@ -64,6 +68,13 @@ public record NetworkFacts(
         overlaps = List.copyOf(overlaps);
         differences = List.copyOf(differences);
         disks = List.copyOf(disks);
+        tunnels = List.copyOf(tunnels);
+    }
+
+    /// Whether the two nodes are of one site, or have a tunnel to each other.
+    public boolean hasWayTo(NetworkFacts other) {
+        return site.equals(other.site)
+                || (tunnels.contains(other.dataPath) && other.tunnels.contains(dataPath));
     }
 
     static NetworkFacts of(JsonObject facts) {
@@ -94,6 +105,8 @@ public record NetworkFacts(
                 facts.objects("Disks").stream()
                         .map(each -> new Disk(each.text("Folder"), each.number("FreeBytes")))
                         .toList(),
-                facts.text("EngineProblem"));
+                facts.text("EngineProblem"),
+                facts.text("Site"),
+                facts.texts("Tunnels"));
     }
 }

@@ -70,6 +70,21 @@ public record NodeSummary(
         return document.text("Membership").equals("pending");
     }
 
+    /// The name of its site; empty for the default site.
+    public String site() {
+        return document.text("Description", "BeltSite");
+    }
+
+    /// The address at which other sites reach it; empty if it has none.
+    public String publicAddress() {
+        return document.text("Description", "BeltPublicAddr");
+    }
+
+    /// Whether its beltd supports clusters of several sites.
+    public boolean knowsSites() {
+        return document.has("Description", "BeltMTU");
+    }
+
     /// The spec, for changes that are sent back.
     public JsonObject spec() {
         return document.object("Spec");

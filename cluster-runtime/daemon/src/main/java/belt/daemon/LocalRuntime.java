@@ -69,6 +69,7 @@ final class LocalRuntime implements NodeRuntime, AutoCloseable {
     /// Stays true: a package that is missing for a moment must not interrupt running tasks.
     private volatile boolean encrypts;
 
+    private volatile Link link = new Link("", 0);
     private final NodeDescriber describer;
     private final List<Runnable> toClose = new CopyOnWriteArrayList<>();
     private volatile Runnable onChange = () -> {};
@@ -103,7 +104,7 @@ final class LocalRuntime implements NodeRuntime, AutoCloseable {
             return null;
         }
         return new NodeNetworks(
-                Host.own(hostname, addresses::dataPath),
+                Host.own(hostname, addresses::dataPath, config.site()),
                 config.stateDir().resolve("agent").resolve("networks"),
                 tunnelKeys,
                 engine,
@@ -144,6 +145,9 @@ final class LocalRuntime implements NodeRuntime, AutoCloseable {
                         boolean changed = describer.checkEngine(timeout);
                         if (number % WHOLE == 0) {
                             changed |= describer.refresh();
+                            changed |= renewTunnelKey();
+                            changed |= mtu() != readLink().mtu();
+                        } else if (!encrypts) { // another site may wait for this node
                             changed |= renewTunnelKey();
                         }
                         if (changed) {
@@ -196,9 +200,27 @@ final class LocalRuntime implements NodeRuntime, AutoCloseable {
         return labels;
     }
 
+    private record Link(String dataPath, int mtu) {}
+
+    /// Reading it lists all interfaces, so it is kept until the next look at the host or another data path.
+    private int mtu() {
+        Link known = link;
+        return (known.dataPath().equals(addresses.dataPath()) ? known : readLink()).mtu();
+    }
+
+    private Link readLink() {
+        var read = new Link(addresses.dataPath(), addresses.mtu());
+        link = read;
+        return read;
+    }
+
     @Override
     public NodeDescription description() {
-        return describer.latest().withDataPath(addresses.ownDataPath()).withTunnelKey(tunnelKey());
+        return describer
+                .latest()
+                .withDataPath(addresses.ownDataPath())
+                .withTunnelKey(tunnelKey())
+                .withLink(addresses.location(), mtu());
     }
 
     @Override

@@ -70,7 +70,8 @@ final class Training {
                 "",
                 "",
                 List.of(),
-                d.logLevel());
+                d.logLevel(),
+                d.location());
     }
 
     private static int freePort() throws IOException {

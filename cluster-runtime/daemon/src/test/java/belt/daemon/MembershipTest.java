@@ -33,6 +33,7 @@ import belt.model.EngineDescription;
 import belt.model.FileKind;
 import belt.model.FileSpec;
 import belt.model.JoinTicket;
+import belt.model.Location;
 import belt.model.Membership;
 import belt.model.Meta;
 import belt.model.Node;
@@ -162,7 +163,8 @@ class MembershipTest {
                 "",
                 "",
                 List.of(),
-                "info");
+                "info",
+                Location.DEFAULT);
     }
 
     private ClusterNode start(DaemonConfig config) {

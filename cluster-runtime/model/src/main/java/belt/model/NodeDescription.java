@@ -16,6 +16,9 @@ import java.util.List;
 /// @param routes the address ranges that its host has routes to, in CIDR form: no network of the cluster may cover one
 /// @param dataPath the address that receives the traffic of the cluster's networks; empty = its advertised address
 /// @param tunnelKey its public WireGuard key in base 64; empty = no task on encrypted networks can run there
+/// @param site the name of its site; empty for the default site
+/// @param publicAddress the address at which other sites reach it; empty if it has none
+/// @param mtu of the interface that has its data path; 0 if unknown
 public record NodeDescription(
         String hostname,
         Platform platform,
@@ -26,7 +29,10 @@ public record NodeDescription(
         List<String> features,
         List<String> routes,
         String dataPath,
-        String tunnelKey) {
+        String tunnelKey,
+        String site,
+        String publicAddress,
+        int mtu) {
     /// The node supports secrets and configs: it stores them as a manager, and passes them to tasks as a worker.
     public static final String FILES = "files";
 
@@ -49,6 +55,9 @@ public record NodeDescription(
     /// The node keeps the cluster's history as a manager.
     public static final String HISTORY = "history";
 
+    /// The node supports clusters of several sites: it sends nothing in the clear to another site.
+    public static final String SITES = "sites";
+
     public NodeDescription {
         features = List.copyOf(features);
         routes = List.copyOf(routes);
@@ -64,7 +73,20 @@ public record NodeDescription(
             String beltVersion,
             List<String> features,
             List<String> routes) {
-        this(hostname, platform, resources, engine, tls, beltVersion, features, routes, "", "");
+        this(
+                hostname,
+                platform,
+                resources,
+                engine,
+                tls,
+                beltVersion,
+                features,
+                routes,
+                "",
+                "",
+                "",
+                "",
+                0);
     }
 
     /// A node that reports no routes.
@@ -101,7 +123,10 @@ public record NodeDescription(
                 features,
                 routes,
                 other,
-                tunnelKey);
+                tunnelKey,
+                site,
+                publicAddress,
+                mtu);
     }
 
     public NodeDescription withTunnelKey(String other) {
@@ -115,7 +140,37 @@ public record NodeDescription(
                 features,
                 routes,
                 dataPath,
-                other);
+                other,
+                site,
+                publicAddress,
+                mtu);
+    }
+
+    public NodeDescription withLink(Location location, int linkMtu) {
+        return new NodeDescription(
+                hostname,
+                platform,
+                resources,
+                engine,
+                tls,
+                beltVersion,
+                features,
+                routes,
+                dataPath,
+                tunnelKey,
+                location.site(),
+                location.publicAddress(),
+                linkMtu);
+    }
+
+    /// Its site and its public address.
+    public Location location() {
+        return new Location(site, publicAddress);
+    }
+
+    /// Whether its beltd supports clusters of several sites.
+    public boolean knowsSites() {
+        return features.contains(SITES);
     }
 
     /// Whether its beltd supports secrets and configs.
@@ -139,7 +194,10 @@ public record NodeDescription(
                 features,
                 routes,
                 dataPath,
-                tunnelKey);
+                tunnelKey,
+                site,
+                publicAddress,
+                mtu);
     }
 
     /// Whether its beltd supports a replacement of the cluster's CA.

@@ -25,6 +25,8 @@ final class Answers {
         final int number;
         String id;
         String dataPath;
+        String site = "";
+        final List<String> tunnels = new ArrayList<>();
         String holder = "";
         String tunnel = "open";
         String error = "";
@@ -61,7 +63,9 @@ final class Answers {
                             overlaps,
                             differences,
                             List.of(new NetworkFacts.Disk("/var/lib/belt", freeBytes)),
-                            engineProblem);
+                            engineProblem,
+                            site,
+                            tunnels);
             var managers = List.of(new Manager("id1", "10.77.1.1:2377", reachesManager));
             var report = new PathReport(tunnel, error, hearsDatagrams, heard, managers);
             return new ExaminedNode(number, "node" + number, facts, ahead, report);
@@ -130,6 +134,13 @@ final class Answers {
     Answers noConnectionsFrom(int node) {
         others(node).forEach(each -> noStreams.add(new Way(node, each)));
         return this;
+    }
+
+    /// A node is alone in its site, and nothing passes its tunnel.
+    Answers cutOffSiteOf(int node) {
+        node(node).site = "office";
+        others(node).forEach(each -> noDatagrams.add(new Way(node, each)));
+        return noFramesTo(node).noFramesFrom(node).noProbesTo(node).noConnectionsFrom(node);
     }
 
     /// A node neither sends nor receives encrypted packets.

@@ -30,7 +30,8 @@ public final class NodeDescriber {
                     NodeDescription.ROOT_ROTATION,
                     NodeDescription.RAFT_KEY,
                     NodeDescription.OPERATORS,
-                    NodeDescription.HISTORY);
+                    NodeDescription.HISTORY,
+                    NodeDescription.SITES);
     private static final List<String> ON_NETWORKS =
             List.of(
                     NodeDescription.FILES,
@@ -39,7 +40,8 @@ public final class NodeDescriber {
                     NodeDescription.RAFT_KEY,
                     NodeDescription.ENCRYPTION,
                     NodeDescription.OPERATORS,
-                    NodeDescription.HISTORY);
+                    NodeDescription.HISTORY,
+                    NodeDescription.SITES);
 
     private final String hostname;
     private final String beltVersion;

@@ -119,7 +119,8 @@ public final class NodeNetworks implements ContainerNetworks, AutoCloseable {
     ///
     /// @return completes when all of it is in force
     public CompletableFuture<Void> apply(NetworkUpdate update) {
-        CompletableFuture<Void> done = take(update.full() ? withLocalPorts(update) : update);
+        NetworkUpdate near = withinSite(update);
+        CompletableFuture<Void> done = take(near.full() ? withLocalPorts(near) : near);
         if (savePlanned.compareAndSet(false, true)) {
             timer.after(
                     SAVE_DELAY, () -> Thread.ofVirtual().name("save networks").start(this::save));
@@ -128,6 +129,25 @@ public final class NodeNetworks implements ContainerNetworks, AutoCloseable {
             planPrune(Duration.ZERO);
         }
         return done;
+    }
+
+    /// Tasks that are not on the ingress network are reached outside of every tunnel, so only within their site.
+    private NetworkUpdate withinSite(NetworkUpdate update) {
+        boolean several = severalSites(update);
+        return several
+                ? update.withPorts(
+                        update.ports().stream().map(port -> port.within(host.site())).toList())
+                : update;
+    }
+
+    private boolean severalSites(NetworkUpdate update) {
+        lock.lock();
+        try {
+            return (update.full() ? update.networks() : table.networks())
+                    .stream().anyMatch(NetworkDelivery::severalSites);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// The leader does not know this node's host-mode ports.

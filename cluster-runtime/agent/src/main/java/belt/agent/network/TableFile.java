@@ -1,6 +1,7 @@
 package belt.agent.network;
 
 import belt.api.Message;
+import belt.api.Message.NetworkDelivery;
 import belt.api.Message.NetworkUpdate;
 import belt.api.MessageCodec;
 import belt.core.AtomicFile;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,13 +19,15 @@ import org.slf4j.LoggerFactory;
 /// This node's table of the cluster's networks, saved so that names and ports work after a restart without managers. A
 /// lost or unreadable file does no other harm: the leader sends everything again.
 ///
-/// An older beltd would not encrypt the traffic of encrypted networks, so it must not read a table that has any.
+/// An older beltd would not encrypt the traffic of encrypted networks, or that between sites, so it must not read a table
+/// that has any.
 ///
 /// @param file one byte for the format, then a {@link NetworkUpdate}
 record TableFile(Path file) {
     private static final Logger LOG = LoggerFactory.getLogger(TableFile.class);
     private static final byte FORMAT = 1;
     private static final byte WITH_ENCRYPTED = 2;
+    private static final byte WITH_SITES = 3;
 
     Optional<NetworkUpdate> read() {
         try {
@@ -31,7 +35,7 @@ record TableFile(Path file) {
                 return Optional.empty();
             }
             byte[] bytes = Files.readAllBytes(file);
-            if (bytes.length == 0 || (bytes[0] != FORMAT && bytes[0] != WITH_ENCRYPTED)) {
+            if (bytes.length == 0 || bytes[0] < FORMAT || bytes[0] > WITH_SITES) {
                 LOG.info("ignoring {}: unknown format", file);
                 return Optional.empty();
             }
@@ -48,9 +52,7 @@ record TableFile(Path file) {
     void write(NetworkUpdate all) {
         byte[] payload = MessageCodec.payload((Message) all);
         byte[] bytes = new byte[payload.length + 1];
-        boolean encrypted =
-                all.networks().stream().anyMatch(each -> each.network().spec().encrypted());
-        bytes[0] = encrypted ? WITH_ENCRYPTED : FORMAT;
+        bytes[0] = format(all.networks());
         System.arraycopy(payload, 0, bytes, 1, payload.length);
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
@@ -58,6 +60,15 @@ record TableFile(Path file) {
         } catch (IOException e) {
             LOG.warn("cannot write {}: {}", file, FileFailure.reason(e));
         }
+    }
+
+    private static byte format(List<NetworkDelivery> networks) {
+        if (networks.stream().anyMatch(NetworkDelivery::severalSites)) {
+            return WITH_SITES;
+        }
+        return networks.stream().anyMatch(each -> each.network().spec().encrypted())
+                ? WITH_ENCRYPTED
+                : FORMAT;
     }
 
     void delete() {

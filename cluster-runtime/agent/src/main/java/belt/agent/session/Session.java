@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,6 +74,24 @@ public final class Session implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    /// Adds addresses at which managers may answer now; the next session replaces them. Has no effect during one.
+    public void suggest(List<ManagerAddress> others) {
+        List<ManagerAddress> all;
+        lock.lock();
+        try {
+            if (current != null && current.welcomed) {
+                return;
+            }
+            all = Stream.concat(others.stream(), managers.all().stream()).distinct().toList();
+            managers.replace(all);
+            others.forEach(managers::prefer);
+        } finally {
+            lock.unlock();
+        }
+        host.managers(all);
+        reconnect("a manager has another address");
     }
 
     /// Whether a manager has accepted the session.

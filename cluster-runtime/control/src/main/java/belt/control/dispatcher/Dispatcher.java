@@ -293,7 +293,11 @@ public final class Dispatcher implements AutoCloseable {
         }
         return before != null
                 && after != null
-                && !Objects.equals(before.manager(), after.manager());
+                && (!Objects.equals(before.manager(), after.manager())
+                        || (after.manager() != null
+                                && !before.description()
+                                        .location()
+                                        .equals(after.description().location())));
     }
 
     private void resyncAll(Set<Session> touched) {

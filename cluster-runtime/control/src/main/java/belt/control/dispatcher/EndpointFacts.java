@@ -50,7 +50,7 @@ final class EndpointFacts {
     }
 
     /// The endpoints of a task on each of its networks; none if it is on no network.
-    static List<Endpoint> of(Task task, View view) {
+    static List<Endpoint> of(Task task, View view, Topology topology) {
         Node node = task.nodeId() == null ? null : view.node(task.nodeId()).orElse(null);
         if (node == null || !isOnNetworks(task)) {
             return List.of();
@@ -66,12 +66,13 @@ final class EndpointFacts {
                                 task.serviceId(),
                                 names,
                                 serves(task, node),
-                                tunnelKey(each.network(), node, view)))
+                                tunnelKey(each.network(), node, view),
+                                topology.peer(node)))
                 .toList();
     }
 
     /// The endpoint of a standalone container.
-    static Optional<Endpoint> of(AttachedContainer container, View view) {
+    static Optional<Endpoint> of(AttachedContainer container, View view, Topology topology) {
         return view.node(container.node())
                 .map(node -> {
                     var names = new ArrayList<String>();
@@ -85,7 +86,8 @@ final class EndpointFacts {
                             null,
                             names,
                             node.status().state() != NodeState.DOWN,
-                            tunnelKey(container.attachment().network(), node, view));
+                            tunnelKey(container.attachment().network(), node, view),
+                            topology.peer(node));
                 });
     }
 
@@ -190,7 +192,8 @@ final class EndpointFacts {
                                             task.id(),
                                             node.id(),
                                             node.status().address(),
-                                            open.published())));
+                                            open.published(),
+                                            node.description().site())));
         }
         backends.sort(Comparator.comparing(Backend::taskId));
         return backends;
@@ -216,7 +219,7 @@ final class EndpointFacts {
     }
 
     /// A node as an entry point for client connections.
-    static Gateway gateway(Node node) {
-        return new Gateway(node.number(), node.dataPath());
+    static Gateway gateway(Node node, Topology topology) {
+        return new Gateway(node.number(), node.dataPath(), topology.peer(node));
     }
 }

@@ -33,7 +33,9 @@ public final class ManagerDirectory {
                                     new ManagerAddress(
                                             node.id(),
                                             node.manager().clusterAddress(),
-                                            node.manager().apiAddress()));
+                                            node.manager().apiAddress(),
+                                            node.description().site(),
+                                            node.description().publicAddress()));
                         }
                     }
                     return found;

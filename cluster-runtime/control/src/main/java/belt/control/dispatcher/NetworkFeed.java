@@ -4,7 +4,6 @@ import belt.api.Message.Endpoint;
 import belt.api.Message.EndpointKey;
 import belt.api.Message.Gateway;
 import belt.api.Message.MeshPort;
-import belt.api.Message.NetworkDelivery;
 import belt.api.Message.NetworkService;
 import belt.model.AttachedContainer;
 import belt.model.Cluster;
@@ -28,12 +27,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Sends each node the state of the networks that it needs: those of its tasks, and the ingress network, through which
 /// every node accepts client connections. The cost of a change is proportional to its size, for each node that it
 /// concerns. Used only by the dispatcher's thread.
 final class NetworkFeed {
+    private static final Logger LOG = LoggerFactory.getLogger(NetworkFeed.class);
+
     private final Store store;
+    private final Topology topology = new Topology();
 
     // the state already sent, which is compared with the current one
     private final Map<String, Map<String, Endpoint>> endpoints = new HashMap<>();
@@ -60,7 +64,9 @@ final class NetworkFeed {
         ports.clear();
         gateways.clear();
         hosts.clear();
+        topology.clear();
         store.read(view -> {
+            view.nodes().forEach(node -> topology.changed(null, node));
             ingress = view.ingress().map(Network::id).orElse("");
             view.tasks().forEach(task -> taskChanged(null, task, view));
             view.attachedContainers().forEach(each -> attachedChanged(null, each, view));
@@ -87,6 +93,17 @@ final class NetworkFeed {
     }
 
     void observe(List<Change> changes) {
+        Topology.Shape shape = topology.shape();
+        for (Change change : changes) {
+            if (change instanceof Change.OfNode(var before, var after)) {
+                topology.changed(before, after);
+            }
+        }
+        if (!shape.equals(topology.shape())) {
+            LOG.info("networks follow the nodes' links: {}", topology.shape());
+            open();
+            return;
+        }
         store.read(view -> {
             for (Change change : changes) {
                 switch (change) {
@@ -159,7 +176,8 @@ final class NetworkFeed {
         addKeys(before, gone);
         addKeys(after, gone);
         if (!gone.isEmpty()) {
-            List<Endpoint> now = after == null ? List.of() : EndpointFacts.of(after, view);
+            List<Endpoint> now =
+                    after == null ? List.of() : EndpointFacts.of(after, view, topology);
             for (Endpoint endpoint : now) {
                 gone.remove(endpoint.key());
                 put(endpoint, view);
@@ -188,7 +206,7 @@ final class NetworkFeed {
     private void attachedChanged(
             @Nullable AttachedContainer before, @Nullable AttachedContainer after, View view) {
         if (after != null) {
-            EndpointFacts.of(after, view).ifPresent(endpoint -> put(endpoint, view));
+            EndpointFacts.of(after, view, topology).ifPresent(endpoint -> put(endpoint, view));
         } else if (before != null) {
             remove(new EndpointKey(before.attachment().network(), before.id()));
         }
@@ -349,6 +367,7 @@ final class NetworkFeed {
         boolean moved =
                 !before.dataPath().equals(after.dataPath())
                         || !tunnelKey(before).equals(tunnelKey(after))
+                        || !before.description().location().equals(after.description().location())
                         || isDown(before) != isDown(after);
         if (moved) {
             NodeId id = after.id();
@@ -372,7 +391,7 @@ final class NetworkFeed {
         if (known == null) {
             return;
         }
-        Gateway gateway = after == null ? null : EndpointFacts.gateway(after);
+        Gateway gateway = after == null ? null : EndpointFacts.gateway(after, topology);
         Gateway told = gateways.get(known.number());
         if (Objects.equals(gateway, told)) {
             return;
@@ -436,7 +455,7 @@ final class NetworkFeed {
                 .ifPresent(each ->
                         session.pendingUpdate.network(
                                 network,
-                                new NetworkDelivery(
+                                topology.delivery(
                                         each, cluster == null ? 0 : cluster.dataPathPort())));
         endpoints
                 .getOrDefault(network, Map.of())

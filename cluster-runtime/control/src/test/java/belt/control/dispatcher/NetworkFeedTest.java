@@ -3,6 +3,7 @@ package belt.control.dispatcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.Message;
+import belt.api.Message.NetworkDelivery;
 import belt.api.Message.NetworkUpdate;
 import belt.api.Message.NetworksApplied;
 import belt.control.FakeCluster;
@@ -13,6 +14,7 @@ import belt.model.AttachedContainer;
 import belt.model.Cluster;
 import belt.model.EndpointMode;
 import belt.model.EndpointSpec;
+import belt.model.Location;
 import belt.model.Meta;
 import belt.model.Network;
 import belt.model.NetworkAttachment;
@@ -39,6 +41,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,6 +114,77 @@ class NetworkFeedTest {
                         said.tls(),
                         said.beltVersion(),
                         List.of(NodeDescription.FILES, NodeDescription.NETWORKS)));
+    }
+
+    private Node joinAt(String name, Location location, int mtu) {
+        Node node = withNetworks(Specs.node(name));
+        Node joined =
+                cluster.join(
+                        node.withDescription(
+                                node.description()
+                                        .withLink(location, mtu)
+                                        .withTunnelKey("key of " + name)));
+        connect(joined);
+        turn();
+        return joined;
+    }
+
+    private List<NetworkDelivery> ingressOfAll() {
+        return told.values().stream().map(each -> each.table.ingress().orElseThrow()).toList();
+    }
+
+    @Test
+    void networksGetTheSmallestMtuOfAllLinks() {
+        assertThat(ingressOfAll()).as("older nodes name none").allMatch(each -> each.mtu() == 1500);
+        joinAt("jumbo", Location.DEFAULT, 9001);
+        assertThat(ingressOfAll()).allMatch(each -> each.mtu() == 1500);
+
+        Node small = joinAt("small", Location.DEFAULT, 1450);
+        assertThat(ingressOfAll()).allMatch(each -> each.mtu() == 1450 && !each.severalSites());
+
+        cluster.propose(new Action.RemoveNode(small.id()));
+        turn();
+        assertThat(ingressOfAll()).allMatch(each -> each.mtu() == 1500);
+    }
+
+    @Test
+    void jumboFramesEndWithTheSecondSite() {
+        var topology = new Topology();
+        Node node = Specs.node("n");
+        Node first =
+                node.withNumber(1)
+                        .withDescription(node.description().withLink(new Location("a", ""), 9001));
+        topology.changed(null, first);
+        topology.changed(null, first); // told again
+        assertThat(topology.shape()).isEqualTo(new Topology.Shape(9001, false));
+
+        Node second =
+                node.withNumber(2)
+                        .withDescription(node.description().withLink(new Location("b", ""), 9001));
+        topology.changed(null, second);
+        assertThat(topology.shape()).isEqualTo(new Topology.Shape(1500, true));
+
+        topology.changed(first, null);
+        assertThat(topology.shape()).isEqualTo(new Topology.Shape(9001, false));
+    }
+
+    @Test
+    void nodesLearnHowOtherSitesReachThemOnceThereAreSome() {
+        var cloud = new Location("cloud", "198.51.100.7");
+        assertThat(told.values())
+                .allMatch(
+                        each -> each.table.gateways().stream().allMatch(own -> own.peer() == null));
+
+        Node far = joinAt("far", cloud, 1500);
+
+        assertThat(ingressOfAll()).allMatch(NetworkDelivery::severalSites);
+        assertThat(told.values())
+                .allMatch(
+                        each -> each.table.gateways().stream().allMatch(own -> own.peer() != null));
+        assertThat(Objects.requireNonNull(told.get(far.id())).table.gateways())
+                .as("without tasks it needs no other node")
+                .extracting(Message.Gateway::peer)
+                .containsExactly(new Message.SitePeer(cloud, "key of far"));
     }
 
     private void network(String name, int number, boolean ingress) {

@@ -50,6 +50,8 @@ record DaemonDiagnosis(
                     NodeId id = membership.get().id();
                     o.text("NodeID", id == null ? "" : id.value());
                     o.text("DataPathAddr", dataPath.get());
+                    o.text("Site", facts.site());
+                    o.array("Tunnels", facts.tunnels(), JsonWriter::value);
                     o.number("Time", clock.millis());
                     o.number("Port", facts.port());
                     o.number("MTU", facts.mtu());

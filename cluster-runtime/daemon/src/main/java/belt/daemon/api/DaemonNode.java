@@ -86,7 +86,7 @@ public final class DaemonNode implements LocalNode {
                         .map(activeRole -> activeRole.agent().managers())
                         .orElse(List.<ManagerAddress>of())
                         .stream()
-                        .map(each -> new RemoteManager(each.nodeId(), each.cluster()))
+                        .map(each -> new RemoteManager(each.nodeId(), each.clusterFrom(site())))
                         .toList();
         State shown =
                 switch (state.kind()) {
@@ -143,8 +143,23 @@ public final class DaemonNode implements LocalNode {
                 .filter(leader ->
                         !leader.nodeId().equals(activeRole.self()) && !leader.api().isEmpty())
                 .<Standing>map(leader ->
-                        new Standing.Following(activeRole.store(), resolved(leader.api())))
+                        new Standing.Following(
+                                activeRole.store(), resolved(leader.apiFrom(site()))))
                 .orElseGet(() -> new Standing.Leaderless(activeRole.store()));
+    }
+
+    private String site() {
+        return addresses.config().site();
+    }
+
+    @Override
+    public void suggestManagers(List<String> found) {
+        // they are this node's own way to them, whatever their site
+        List<ManagerAddress> managers =
+                found.stream()
+                        .map(each -> new ManagerAddress(new NodeId(""), each, "", site(), ""))
+                        .toList();
+        node.worker().ifPresent(role -> role.agent().suggest(managers));
     }
 
     private static InetSocketAddress resolved(String text) {

@@ -2,6 +2,8 @@ package belt.daemon.config;
 
 import belt.core.BeltException;
 import belt.core.Nearest;
+import belt.model.Location;
+import belt.net.Cidr;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +22,8 @@ public final class ConfigFile {
             List.of(
                     "format",
                     "advertise-addr",
+                    "site",
+                    "public-addr",
                     "hostname",
                     "state-dir",
                     "run-dir",
@@ -112,7 +116,16 @@ public final class ConfigFile {
                 text("engine-socket", d.engineSocket()),
                 text("docker-socket", d.dockerSocket()),
                 labels(),
-                level);
+                level,
+                new Location(text("site", ""), publicAddress()));
+    }
+
+    private String publicAddress() {
+        String address = text("public-addr", "");
+        if (!address.isEmpty() && (address.contains("/") || Cidr.number(address).isEmpty())) {
+            throw invalid("public-addr is " + address + ", not an IP address");
+        }
+        return address;
     }
 
     private String text(String key, String missing) {

@@ -1,5 +1,6 @@
 package belt.daemon.config;
 
+import belt.model.Location;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.Optional;
 ///     none
 /// @param labels engine labels, `key=value`
 /// @param logLevel `error`, `warn`, `info` or `debug`
+/// @param location its site, and its public address if that is not the advertised one
 public record DaemonConfig(
         String advertiseAddress,
         String hostname,
@@ -31,7 +33,8 @@ public record DaemonConfig(
         String engineSocket,
         String dockerSocket,
         List<String> labels,
-        String logLevel) {
+        String logLevel,
+        Location location) {
     /// The format that this version writes; it reads this one.
     public static final int FORMAT = 1;
 
@@ -53,7 +56,8 @@ public record DaemonConfig(
                 "/run/docker.sock",
                 "",
                 List.of(),
-                "info");
+                "info",
+                Location.DEFAULT);
     }
 
     public DaemonConfig withAdvertiseAddress(String other) {
@@ -69,7 +73,13 @@ public record DaemonConfig(
                 engineSocket,
                 dockerSocket,
                 labels,
-                logLevel);
+                logLevel,
+                location);
+    }
+
+    /// The name of this node's site.
+    public String site() {
+        return location.site();
     }
 
     /// The socket on which beltd reaches the engine; empty = this node has none.

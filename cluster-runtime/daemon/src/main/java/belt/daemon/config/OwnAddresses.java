@@ -2,16 +2,16 @@ package belt.daemon.config;
 
 import belt.core.BeltException;
 import belt.core.BeltException.InvalidInput;
+import belt.model.Location;
 import belt.net.Cidr;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.Load;
@@ -25,23 +25,55 @@ public final class OwnAddresses {
     private static final String DATA_PATH = "data-path-addr";
     private static final int USUAL_PORT = 2377;
 
+    /// That of the largest jumbo frames; loopback claims more.
+    private static final int LARGEST_MTU = 9216;
+
+    /// Ranges that the internet does not route.
+    private static final List<Cidr> PRIVATE =
+            Stream.of(
+                            "10.0.0.0/8",
+                            "172.16.0.0/12",
+                            "192.168.0.0/16",
+                            "100.64.0.0/10",
+                            "169.254.0.0/16",
+                            "127.0.0.0/8",
+                            "fc00::/7",
+                            "fe80::/10",
+                            "::1/128")
+                    .map(Cidr::parse)
+                    .toList();
+
     /// This host's interfaces.
     public interface Interfaces {
         /// @return the addresses of the one with this name; empty if there is none
         Optional<List<String>> find(String name);
 
         boolean have(String address);
+
+        /// The MTU of the one that has an address; 0 if there is none.
+        default int mtu(String address) {
+            return 0;
+        }
+
+        /// The addresses of a host name; none if it is unknown.
+        default List<String> resolve(String name) {
+            return List.of();
+        }
     }
 
     private record Choice(String advertise, String dataPath) {}
 
     private final DaemonConfig configured;
     private final Interfaces interfaces;
+    private final Choice usual;
     private volatile Choice choice;
 
     public OwnAddresses(DaemonConfig configured, Interfaces interfaces) {
-        this.configured = configured;
         this.interfaces = interfaces;
+        this.configured =
+                configured.withAdvertiseAddress(
+                        ofInterface(configured.advertiseAddress(), interfaces));
+        this.usual = usual(this.configured.advertiseAddress(), interfaces);
         this.choice = load();
     }
 
@@ -49,8 +81,56 @@ public final class OwnAddresses {
         return new OwnAddresses(config, new HostInterfaces());
     }
 
-    private Choice usual() {
-        return new Choice(configured.advertiseAddress(), configured.advertiseAddress());
+    /// The address of an interface that the configuration names; any other text is returned as it is.
+    private static String ofInterface(String text, Interfaces interfaces) {
+        return interfaces
+                .find(text)
+                .map(found ->
+                        preferred(found).stream()
+                                .findFirst()
+                                // not invalid: at a boot the address may come after beltd
+                                .orElseThrow(() ->
+                                        new BeltException.OperationFailed(
+                                                DaemonProblem.ADDRESS,
+                                                "advertise address " + text + " has no address")))
+                .orElse(text);
+    }
+
+    /// The kernel takes no host name as a data path, so a node that is known by one uses the address behind it.
+    private static Choice usual(String advertise, Interfaces interfaces) {
+        if (Cidr.number(advertise).isPresent()) {
+            return new Choice(advertise, advertise);
+        }
+        List<String> own =
+                interfaces.resolve(advertise).stream()
+                        .filter(each ->
+                                interfaces.have(each)
+                                        && !InetAddress.ofLiteral(each).isLoopbackAddress())
+                        .toList();
+        return new Choice(advertise, preferred(own).stream().findFirst().orElse(advertise));
+    }
+
+    /// Those of IPv4, if there are any.
+    private static List<String> preferred(List<String> addresses) {
+        List<String> ipv4 = addresses.stream().filter(each -> each.indexOf(':') < 0).toList();
+        return ipv4.isEmpty() ? addresses : ipv4;
+    }
+
+    /// This node's site, and the address at which other sites reach it.
+    public Location location() {
+        Location named = configured.location();
+        String own = choice.advertise();
+        boolean isPublic =
+                Cidr.number(own).isPresent()
+                        && PRIVATE.stream().noneMatch(range -> range.contains(Cidr.parse(own)));
+        return named.publicAddress().isEmpty() && isPublic
+                ? new Location(named.site(), own)
+                : named;
+    }
+
+    /// The MTU of the interface that has the data path; 0 if none has it.
+    public int mtu() {
+        return Math.min(interfaces.mtu(choice.dataPath()), LARGEST_MTU);
     }
 
     /// The configuration, with the current advertised address.
@@ -82,13 +162,25 @@ public final class OwnAddresses {
                 advertise.isEmpty()
                         ? configured.advertiseAddress()
                         : resolve("advertise", host(advertise));
+        String besideIt = chosen.equals(usual.advertise()) ? usual.dataPath() : chosen;
         var wanted =
-                new Choice(chosen, dataPath.isEmpty() ? chosen : resolve("data path", dataPath));
-        if (wanted.equals(usual())) {
+                new Choice(chosen, dataPath.isEmpty() ? besideIt : resolve("data path", dataPath));
+        requireOwn(wanted.dataPath());
+        if (wanted.equals(usual)) {
             forget();
         } else {
             save(wanted);
             choice = wanted;
+        }
+    }
+
+    /// The kernel sends no VXLAN from an address that it lacks, such as one that a router translates.
+    private void requireOwn(String dataPath) {
+        if (Cidr.number(dataPath).isEmpty() || !interfaces.have(dataPath)) {
+            throw unusable(
+                    "data path",
+                    dataPath,
+                    "is on no interface of this node: give it one of its own with --data-path-addr, or let belt machine provision choose");
         }
     }
 
@@ -107,7 +199,7 @@ public final class OwnAddresses {
 
     /// Returns to the configured address.
     public void forget() {
-        choice = usual();
+        choice = usual;
         try {
             Files.deleteIfExists(file());
         } catch (IOException e) {
@@ -156,8 +248,7 @@ public final class OwnAddresses {
         if (found.contains(configured.advertiseAddress())) {
             return configured.advertiseAddress();
         }
-        List<String> ipv4 = found.stream().filter(each -> each.indexOf(':') < 0).toList();
-        List<String> usable = ipv4.isEmpty() ? found : ipv4;
+        List<String> usable = preferred(found);
         return switch (usable.size()) {
             case 0 -> throw unusable(kind, text, "has no address");
             case 1 -> usable.getFirst();
@@ -219,7 +310,7 @@ public final class OwnAddresses {
 
     private Choice load() {
         if (!Files.exists(file())) {
-            return usual();
+            return usual;
         }
         try {
             Object root =
@@ -234,32 +325,6 @@ public final class OwnAddresses {
         } catch (IOException | YamlEngineException e) {
             throw new InvalidInput(
                     DaemonProblem.CONFIG, file() + " cannot be read: " + e.getMessage(), e);
-        }
-    }
-
-    private static final class HostInterfaces implements Interfaces {
-        @Override
-        public Optional<List<String>> find(String name) {
-            try {
-                return Optional.ofNullable(NetworkInterface.getByName(name))
-                        .map(found ->
-                                found.inetAddresses()
-                                        .filter(each -> !each.isLinkLocalAddress())
-                                        .map(InetAddress::getHostAddress)
-                                        .map(each -> each.replaceFirst("%.*", ""))
-                                        .toList());
-            } catch (SocketException e) {
-                return Optional.empty();
-            }
-        }
-
-        @Override
-        public boolean have(String address) {
-            try {
-                return NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address)) != null;
-            } catch (SocketException e) {
-                return false;
-            }
         }
     }
 }

@@ -69,6 +69,10 @@ public final class Joining {
             this(token, hostname, address, availability, Optional.empty(), null);
         }
 
+        String site() {
+            return description == null ? "" : description.site();
+        }
+
         public Request describedAs(NodeDescription known) {
             return new Request(token, hostname, address, availability, former, known);
         }
@@ -125,7 +129,8 @@ public final class Joining {
                         return new Waiting(again);
                     }
                     case Message.Redirect(var managers) ->
-                            managers.reversed().forEach(m -> open.addFirst(m.cluster()));
+                            managers.reversed()
+                                    .forEach(m -> open.addFirst(m.clusterFrom(spec.site())));
                     case Message.Refusal refusal when RETRY.contains(refusal.code()) ->
                             last = failed(remote, "cannot decide now: " + refusal.text());
                     case Message.Refusal refusal -> throw refused(remote, refusal);

@@ -37,6 +37,7 @@ public final class RoleQuery {
     private final StreamClient client;
     private final CurrentIdentity identity;
     private final InstantSource clock;
+    private final String site;
     private final CertificateRequest request = CertificateRequest.create();
 
     /// A manager's reply.
@@ -53,7 +54,10 @@ public final class RoleQuery {
 
     private static final Word NOTHING = new Unknown(List.of());
 
-    public RoleQuery(StreamClient client, CurrentIdentity identity, InstantSource clock) {
+    /// @param site this node's
+    public RoleQuery(
+            StreamClient client, CurrentIdentity identity, InstantSource clock, String site) {
+        this.site = site;
         this.client = client;
         this.identity = identity;
         this.clock = clock;
@@ -93,7 +97,7 @@ public final class RoleQuery {
     private Word word(ManagerAddress manager) {
         try {
             DialOptions dialOptions =
-                    DialOptions.member(HostPort.of(manager.cluster()), identity, clock);
+                    DialOptions.member(HostPort.of(manager.clusterFrom(site)), identity, clock);
             Message answer;
             try (var exchange = Exchange.open(client, dialOptions)) {
                 answer = exchange.ask(new Message.RenewRequest(request.pem()), TIMEOUT);

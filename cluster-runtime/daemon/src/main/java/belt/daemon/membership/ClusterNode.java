@@ -207,7 +207,8 @@ public final class ClusterNode implements AutoCloseable {
 
     private void resumeManager() throws InterruptedException {
         WorkerRole activeRole = worker().orElseThrow();
-        var question = new RoleQuery(nodeRoles.client(), identity, clock);
+        var question =
+                new RoleQuery(nodeRoles.client(), identity, clock, addresses.config().site());
         switch (question.ask(activeRole.agent().managers()).orElse(null)) {
             case RoleQuery.As(var wanted) when wanted.role() == CertificateRole.WORKER -> {
                 LOG.info("node was demoted to worker while it was offline");

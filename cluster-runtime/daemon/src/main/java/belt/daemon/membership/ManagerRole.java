@@ -1,5 +1,6 @@
 package belt.daemon.membership;
 
+import belt.api.Message.ManagerAddress;
 import belt.control.ca.CaLoader;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.control.join.CaServer;
@@ -30,9 +31,12 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,6 +77,7 @@ public final class ManagerRole implements AutoCloseable {
             StartMode mode,
             EventLoops loops,
             Owner owner,
+            Supplier<List<ManagerAddress>> told,
             InstantSource clock) {
         this.clock = clock;
         this.self = new NodeId(identity.get().nodeId());
@@ -81,7 +86,16 @@ public final class ManagerRole implements AutoCloseable {
         var ready = new Handover(owner);
         this.raft =
                 RaftNode.start(
-                        settings(config, identity, logKey, clock), mode, store, ready, clock);
+                        settings(
+                                config,
+                                identity,
+                                logKey,
+                                new ManagerReach(config.site(), told, store),
+                                clock),
+                        mode,
+                        store,
+                        ready,
+                        clock);
         this.directory = new ManagerDirectory(store, raft::leader);
         RaftNode group = raft;
         Secret logKeyText = logKey == null ? Secret.of("") : logKey.text();
@@ -107,6 +121,7 @@ public final class ManagerRole implements AutoCloseable {
         this.lockWatch = LockWatch.start(store, owner::lockWanted);
     }
 
+    /// @param told the managers as the leader last named them to this node
     public static ManagerRole start(
             DaemonConfig config,
             CurrentIdentity identity,
@@ -114,8 +129,9 @@ public final class ManagerRole implements AutoCloseable {
             StartMode mode,
             EventLoops loops,
             Owner owner,
+            Supplier<List<ManagerAddress>> told,
             InstantSource clock) {
-        return new ManagerRole(config, identity, logKey, mode, loops, owner, clock);
+        return new ManagerRole(config, identity, logKey, mode, loops, owner, told, clock);
     }
 
     private static boolean votes(RaftNode group, NodeId id) {
@@ -126,6 +142,7 @@ public final class ManagerRole implements AutoCloseable {
             DaemonConfig config,
             CurrentIdentity identity,
             @Nullable DataKey logKey,
+            UnaryOperator<String> reach,
             InstantSource clock) {
         var member =
                 new RaftSettings.Member(
@@ -133,7 +150,8 @@ public final class ManagerRole implements AutoCloseable {
                         new NodeId(identity.get().nodeId()),
                         config.advertiseAddress() + ":" + config.raftPort(),
                         "0.0.0.0",
-                        config.raftPort());
+                        config.raftPort(),
+                        reach);
         var evictedPeers = EvictedPeers.in(folder(config));
         var managers = MemberCheck.managersOnly(identity, clock);
         var tls =

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,6 +92,7 @@ public final class NodeRoles implements AutoCloseable {
                         mode,
                         loops,
                         owner,
+                        () -> worker().map(role -> role.agent().managers()).orElse(List.of()),
                         clock);
     }
 
@@ -152,7 +154,8 @@ public final class NodeRoles implements AutoCloseable {
     }
 
     private RaftSettings settings() {
-        return ManagerRole.settings(config.get(), identity, logKey.get().orElse(null), clock);
+        return ManagerRole.settings(
+                config.get(), identity, logKey.get().orElse(null), UnaryOperator.identity(), clock);
     }
 
     public void stopManager() {

@@ -77,7 +77,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                         AgentState.of(journal, known, config.runDir().resolve("files")),
                         this,
                         new Agent.Surroundings(
-                                new StreamConnector(client, owner.identity(), clock),
+                                new StreamConnector(client, owner.identity(), clock, config.site()),
                                 timer,
                                 clock,
                                 new SplittableRandom()));

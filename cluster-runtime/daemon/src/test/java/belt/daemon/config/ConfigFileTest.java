@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
+import belt.model.Location;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +36,8 @@ class ConfigFileTest {
                         docker-socket: /d
                         labels: [zone=a]
                         log-level: debug
+                        site: aws/eu-west-1
+                        public-addr: 198.51.100.7
                         """);
         assertThat(config)
                 .isEqualTo(
@@ -50,7 +53,8 @@ class ConfigFileTest {
                                 "",
                                 "/d",
                                 java.util.List.of("zone=a"),
-                                "debug"));
+                                "debug",
+                                new Location("aws/eu-west-1", "198.51.100.7")));
     }
 
     @Test

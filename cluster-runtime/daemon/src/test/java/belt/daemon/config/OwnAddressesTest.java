@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
+import belt.model.Location;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,6 +36,13 @@ class OwnAddressesTest {
                 public boolean have(String address) {
                     return ALL.values().stream().anyMatch(each -> each.contains(address));
                 }
+
+                @Override
+                public List<String> resolve(String name) {
+                    return name.equals("web3.example.com")
+                            ? List.of("127.0.0.1", "fd00::5", "10.0.0.6")
+                            : List.of();
+                }
             };
 
     @TempDir private Path folder;
@@ -56,11 +64,54 @@ class OwnAddressesTest {
                         "",
                         "",
                         List.of(),
-                        "info");
+                        "info",
+                        Location.DEFAULT);
     }
 
     private OwnAddresses addresses() {
         return new OwnAddresses(config, HOST);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"198.51.100.7", "unknown.example.com"})
+    void refusesADataPathThatNoInterfaceHas(String advertised) {
+        config = config.withAdvertiseAddress(advertised);
+        OwnAddresses addresses = addresses();
+
+        assertThatThrownBy(() -> addresses.choose("", "", ""))
+                .hasMessageStartingWith(
+                        "data path address " + advertised + " is on no interface of this node");
+
+        addresses.choose("", "", "eth1");
+        assertThat(addresses.dataPath()).isEqualTo("192.168.7.5");
+        assertThat(addresses.config().advertiseAddress()).isEqualTo(advertised);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"web3.example.com, web3.example.com, 10.0.0.6", "eth1, 192.168.7.5, 192.168.7.5"})
+    void findsTheAddressBehindAConfiguredName(String name, String advertised, String dataPath) {
+        config = config.withAdvertiseAddress(name);
+        OwnAddresses addresses = addresses();
+        addresses.choose("", "", "");
+
+        assertThat(addresses.config().advertiseAddress()).isEqualTo(advertised);
+        assertThat(addresses.dataPath()).isEqualTo(dataPath);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "198.51.100.7, 198.51.100.7",
+        "2001:db8::7, 2001:db8::7",
+        "10.0.0.5, ''",
+        "100.64.3.3, ''",
+        "fd00::5, ''",
+        "web3.example.com, ''"
+    })
+    void isReachedFromOtherSitesAtItsOwnAddressUnlessThatIsPrivate(
+            String advertised, String reached) {
+        config = config.withAdvertiseAddress(advertised);
+
+        assertThat(addresses().location()).isEqualTo(new Location("", reached));
     }
 
     @ParameterizedTest

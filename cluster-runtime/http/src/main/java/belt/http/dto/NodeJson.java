@@ -92,6 +92,12 @@ public final class NodeJson {
                                         p.textIfAny("Name", plugin.name());
                                     }));
                 });
+        // these three are not part of Docker's API
+        o.textIfAny("BeltSite", description.site());
+        o.textIfAny("BeltPublicAddr", description.publicAddress());
+        if (description.knowsSites()) {
+            o.number("BeltMTU", description.mtu());
+        }
         o.object(
                 "TLSInfo",
                 t -> {

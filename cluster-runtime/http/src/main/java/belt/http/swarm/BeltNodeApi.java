@@ -1,12 +1,14 @@
 package belt.http.swarm;
 
 import belt.http.dto.Words;
+import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
 import belt.model.NodeId;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 
 /// `/belt/v1`: functions that Docker's API lacks.
 final class BeltNodeApi {
@@ -23,7 +25,20 @@ final class BeltNodeApi {
     void addTo(Router router) {
         router.on(Permission.READ, "GET", "/belt/v1/node", (exchange, _) -> node(exchange))
                 .on(Permission.READ, "GET", "/belt/v1/raft", (exchange, _) -> raft(exchange))
-                .on("GET", "/belt/v1/logs", (exchange, _) -> logs(exchange));
+                .on("GET", "/belt/v1/logs", (exchange, _) -> logs(exchange))
+                .on("POST", "/belt/v1/managers", (exchange, _) -> managers(exchange));
+    }
+
+    private void managers(Exchange exchange) throws IOException, InterruptedException {
+        List<String> addresses = Requests.body(exchange).texts("Addresses");
+        for (String each : addresses) {
+            if (!each.matches("\\S+:([1-5]?\\d{1,4}|6[0-4]\\d{3})")) {
+                throw ApiError.badRequest(
+                        "a manager's address must be HOST:PORT, not '" + each + "'");
+            }
+        }
+        local.suggestManagers(addresses);
+        exchange.empty(200);
     }
 
     private void node(Exchange exchange) {

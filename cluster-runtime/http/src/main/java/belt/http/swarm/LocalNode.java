@@ -163,6 +163,11 @@ public interface LocalNode {
         return Diagnosis.NONE;
     }
 
+    /// Lets a node that has lost its managers try these addresses too. It still accepts only managers of its cluster.
+    ///
+    /// @param addresses `host:port`
+    default void suggestManagers(List<String> addresses) {}
+
     /// Writes the daemon's own figures for `/metrics`.
     default void measure(MetricsText text) {}
 

@@ -8,7 +8,7 @@ import belt.net.Cidr;
 import belt.overlay.kernel.Host;
 import belt.overlay.kernel.KernelDifference;
 import belt.overlay.kernel.KernelNetworks;
-import belt.overlay.kernel.NetworkNamespaces;
+import belt.overlay.kernel.NetworkMtu;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.List;
@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 /// @param neighbours the table of IPv4 neighbours
 /// @param overlaps subnets of the cluster that the node also reaches by another way
 /// @param differences from the state that belt set
+/// @param site the name of the node's site
+/// @param tunnels the addresses of the nodes of other sites with which it shares a network
 public record HostFacts(
         List<Address> addresses,
         int port,
@@ -36,7 +38,9 @@ public record HostFacts(
         Usage connections,
         Usage neighbours,
         List<Overlap> overlaps,
-        List<KernelDifference> differences) {
+        List<KernelDifference> differences,
+        String site,
+        List<String> tunnels) {
     /// @param device its interface
     /// @param address with its prefix length
     /// @param mtu the interface's
@@ -56,7 +60,6 @@ public record HostFacts(
     public record Overlap(String network, String subnet, String route) {}
 
     private static final int USUAL_PORT = 4789;
-    private static final int USUAL_MTU = 1500;
 
     /// The link to the ingress network, whose routes are the cluster's.
     private static final Set<String> OUR_DEVICES = Set.of("belt0");
@@ -70,6 +73,7 @@ public record HostFacts(
         addresses = List.copyOf(addresses);
         overlaps = List.copyOf(overlaps);
         differences = List.copyOf(differences);
+        tunnels = List.copyOf(tunnels);
     }
 
     /// Reads them now.
@@ -77,11 +81,7 @@ public record HostFacts(
         KernelNetworks.Inspection inspection = kernel.inspect();
         List<NetworkDelivery> networks = inspection.networks();
         int port = networks.stream().map(NetworkDelivery::port).findFirst().orElse(USUAL_PORT);
-        int mtu =
-                networks.stream()
-                        .mapToInt(each -> NetworkNamespaces.outerMtu(each.network()))
-                        .max()
-                        .orElse(USUAL_MTU);
+        int mtu = networks.stream().mapToInt(NetworkMtu::frames).max().orElse(NetworkMtu.USUAL);
         String sockets =
                 host.command(Host.NODE, "ss", "-Hulnp", "sport", "=", ":" + port).run().out();
         String table =
@@ -99,7 +99,9 @@ public record HostFacts(
                                 connections(Sysctl.own()),
                                 neighbours(table),
                                 overlaps(networks, HostRoutes.read(OUR_DEVICES)),
-                                inspection.differences()));
+                                inspection.differences(),
+                                host.site(),
+                                inspection.tunnels()));
     }
 
     private static List<Address> ownAddresses() throws SocketException {

@@ -9,7 +9,7 @@ import belt.overlay.diagnosis.ProbeReport.Heard;
 import belt.overlay.diagnosis.ProbeReport.Tunnel;
 import belt.overlay.kernel.EncryptedPeers;
 import belt.overlay.kernel.Host;
-import belt.overlay.kernel.NetworkNamespaces;
+import belt.overlay.kernel.NetworkMtu;
 import belt.overlay.kernel.OverlayProblem;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -190,7 +190,7 @@ public final class PathProbe {
                         .map(Peer::number)
                         .map(number -> new InetSocketAddress(ProbeTunnel.address(number), PORT))
                         .toList();
-        int headers = NetworkNamespaces.headers(host.address()) + DATAGRAM_HEADERS;
+        int headers = NetworkMtu.headers(host.address()) + DATAGRAM_HEADERS;
         List<Integer> contents = sizes(order.mtu()).map(size -> size - headers).toList();
         new DatagramExchange(order.run(), order.self(), contents)
                 .run(socket, peers, end)

@@ -4,7 +4,7 @@ import belt.linux.Command;
 import belt.overlay.diagnosis.ProbeOrder.Peer;
 import belt.overlay.diagnosis.ProbeReport.Tunnel;
 import belt.overlay.kernel.Host;
-import belt.overlay.kernel.NetworkNamespaces;
+import belt.overlay.kernel.NetworkMtu;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -99,7 +99,7 @@ record ProbeTunnel(Host host, ProbeOrder order, Tunnel state, String error) {
     }
 
     private static int innerMtu(Host host, ProbeOrder order) {
-        return order.mtu() - NetworkNamespaces.headers(host.address());
+        return order.mtu() - NetworkMtu.headers(host.address());
     }
 
     /// A node's address in the tunnel, from the range for measurements (RFC 2544).

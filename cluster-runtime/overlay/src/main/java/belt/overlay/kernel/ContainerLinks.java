@@ -44,7 +44,7 @@ final class ContainerLinks {
         String outer = name(OUTER, endpoint);
         String port = name(PORT, endpoint);
         String mac = MacAddress.ofEndpoint(addresses);
-        int mtu = NetworkNamespaces.mtu(delivery.network(), host);
+        int mtu = NetworkMtu.of(delivery, host);
         String pair =
                 "link add name "
                         + outer

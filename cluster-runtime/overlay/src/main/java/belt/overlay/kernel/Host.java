@@ -15,14 +15,25 @@ import org.jspecify.annotations.Nullable;
 /// @param prefix name prefix of belt's namespaces
 /// @param current the node's address, to which other nodes send VXLAN frames; may differ between clusters
 /// @param network the node's own network namespace; null = this process's
+/// @param site the name of its site
 public record Host(
-        String name, String prefix, Supplier<String> current, @Nullable NetNamespace network) {
+        String name,
+        String prefix,
+        Supplier<String> current,
+        @Nullable NetNamespace network,
+        String site) {
     /// The place of the node's own namespace.
     public static final String NODE = "";
 
+    /// A node of the default site.
+    public Host(
+            String name, String prefix, Supplier<String> current, @Nullable NetNamespace network) {
+        this(name, prefix, current, network, "");
+    }
+
     /// The node that this process runs on.
-    public static Host own(String name, Supplier<String> address) {
-        return new Host(name, "belt-", address, null);
+    public static Host own(String name, Supplier<String> address, String site) {
+        return new Host(name, "belt-", address, null, site);
     }
 
     public String address() {

@@ -139,17 +139,25 @@ public final class KernelNetworks implements TaskNetworks, AutoCloseable {
     ///
     /// @param networks as the leader sent them
     /// @param differences empty if all is as it should be
-    public record Inspection(List<NetworkDelivery> networks, List<KernelDifference> differences) {
+    /// @param tunnels the addresses of the nodes of other sites with which this one shares a network
+    public record Inspection(
+            List<NetworkDelivery> networks,
+            List<KernelDifference> differences,
+            List<String> tunnels) {
         public Inspection {
             networks = List.copyOf(networks);
             differences = List.copyOf(differences);
+            tunnels = List.copyOf(tunnels);
         }
     }
 
     /// Compares all entries with the kernel now. Repairs nothing.
     public Inspection inspect() throws InterruptedException {
-        return call(
-                () -> new Inspection(List.copyOf(state.table().networks()), state.differences()));
+        return call(() ->
+                new Inspection(
+                        List.copyOf(state.table().networks()),
+                        state.differences(),
+                        state.tunnels()));
     }
 
     /// How this node forwards connections to a service. Repairs nothing.

@@ -43,6 +43,7 @@ final class KernelState {
     private final Map<String, NetworkDelivery> open = new HashMap<>();
     private final StaleFlows flows;
     private final Tunnel tunnel;
+    private final SiteTunnel sites;
 
     /// Places whose kernel entries are unknown: new ones, and those where writing failed.
     private final Set<String> doubtful = new LinkedHashSet<>();
@@ -52,6 +53,7 @@ final class KernelState {
 
     private AffectedObjects affectedObjects = AffectedObjects.nothing();
     private TunnelPeers peers = TunnelPeers.NONE;
+    private SiteTunnel.Wanted otherSites = SiteTunnel.Wanted.NOTHING;
     private @Nullable MeshLink mesh;
     private boolean complete;
 
@@ -64,6 +66,7 @@ final class KernelState {
         this.ports = ports;
         this.flows = new StaleFlows(host);
         this.tunnel = new Tunnel(host, keys);
+        this.sites = new SiteTunnel(host, keys);
         this.desiredState = new DesiredState(table, host, ports);
     }
 
@@ -114,11 +117,12 @@ final class KernelState {
         AffectedObjects now = affectedObjects;
         affectedObjects = AffectedObjects.nothing();
         closeGone(now.networks());
-        TunnelPeers wanted = TunnelPeers.of(table, host.address());
+        TunnelPeers wanted = TunnelPeers.ofEncrypted(table, host);
         if (!wanted.equals(peers)) {
             peers = wanted;
             doubtful.add(tunnel.place);
         }
+        followSites();
         openNew(now.networks());
         var before = new HashMap<KernelEntry, String>();
         var after = new HashMap<KernelEntry, String>();
@@ -130,6 +134,23 @@ final class KernelState {
             repair(place);
         }
         return doubtful.isEmpty();
+    }
+
+    /// A peer comes before the first entry that sends frames to it, and goes after the last one.
+    private void followSites() throws InterruptedException {
+        SiteTunnel.Wanted former = otherSites;
+        SiteTunnel.Wanted wanted = SiteTunnel.Wanted.of(table, host);
+        if (wanted.equals(former)) {
+            return;
+        }
+        if (!former.addresses().containsAll(wanted.addresses())) {
+            otherSites = wanted.beside(former);
+            repair(SiteTunnel.PLACE);
+        }
+        if (!wanted.equals(otherSites)) {
+            otherSites = wanted;
+            doubtful.add(SiteTunnel.PLACE);
+        }
     }
 
     private void doubt(String place, BeltException why) {
@@ -149,11 +170,14 @@ final class KernelState {
         return !here || doubtful.contains(kernelEntry.place());
     }
 
-    /// The tunnel comes first: networks need it. The node comes last: its routes refer to a network.
+    /// The tunnel comes first: networks need it. That to other sites loses peers only after them. The node comes last: its routes refer to a network.
     private List<String> inOrder(Collection<String> places) {
         var ordered = new ArrayList<>(places);
         if (ordered.remove(tunnel.place)) {
             ordered.addFirst(tunnel.place);
+        }
+        if (ordered.remove(SiteTunnel.PLACE)) {
+            ordered.add(SiteTunnel.PLACE);
         }
         if (ordered.remove(Host.NODE)) {
             ordered.add(Host.NODE);
@@ -236,6 +260,7 @@ final class KernelState {
         var places = new HashSet<>(open.keySet());
         places.add(Host.NODE);
         places.add(tunnel.place);
+        places.add(SiteTunnel.PLACE);
         for (String place : inOrder(places)) {
             int here = repair(place);
             wrong += here;
@@ -252,6 +277,9 @@ final class KernelState {
         }
         if (place.equals(tunnel.place)) {
             return "tunnel of the encrypted overlay networks";
+        }
+        if (place.equals(SiteTunnel.PLACE)) {
+            return "tunnel to other sites";
         }
         String id = place.substring(host.prefix().length());
         return "overlay network "
@@ -280,6 +308,9 @@ final class KernelState {
             if (place.equals(tunnel.place)) {
                 return openTunnel();
             }
+            if (place.equals(SiteTunnel.PLACE)) {
+                return settled(place, sites.open(otherSites));
+            }
             int wrong = place.equals(Host.NODE) ? openMesh() : openNetwork(place);
             List<String> families = families(place);
             if (!families.isEmpty()) {
@@ -301,10 +332,13 @@ final class KernelState {
     }
 
     private int openTunnel() throws InterruptedException {
-        int wrong = tunnel.open(peers);
-        doubtful.remove(tunnel.place);
-        troubles.remove(tunnel.place);
-        return wrong;
+        return settled(tunnel.place, tunnel.open(peers));
+    }
+
+    private int settled(String place, int repairs) {
+        doubtful.remove(place);
+        troubles.remove(place);
+        return repairs;
     }
 
     private int repairEntries(String place, List<String> families) throws InterruptedException {
@@ -379,6 +413,11 @@ final class KernelState {
         return new ForwardingReader(table, host, ports, kernel).read(service);
     }
 
+    /// The addresses of the nodes of other sites with which this one shares a network.
+    List<String> tunnels() {
+        return List.copyOf(otherSites.peers().peers().keySet());
+    }
+
     /// How many places do not have all of their entries.
     int doubts() {
         return doubtful.size();
@@ -405,6 +444,7 @@ final class KernelState {
         var places = new ArrayList<>(open.keySet());
         places.add(Host.NODE);
         places.add(tunnel.place);
+        places.add(SiteTunnel.PLACE);
         for (String place : inOrder(places)) {
             if (!doubtful.contains(place)) {
                 all.addAll(differencesOf(place));
@@ -415,9 +455,9 @@ final class KernelState {
 
     /// Of a missing link only the link is reported, not what was on it.
     private List<KernelDifference> differencesOf(String place) throws InterruptedException {
-        if (place.equals(tunnel.place)) {
-            String what = "its namespace, interface or peers are missing or changed";
-            return tunnel.isOpen(peers)
+        if (place.equals(tunnel.place) || place.equals(SiteTunnel.PLACE)) {
+            String what = "its interface, routes or peers are missing or changed";
+            return (place.equals(tunnel.place) ? tunnel.isOpen(peers) : sites.isOpen(otherSites))
                     ? List.of()
                     : List.of(new KernelDifference(KernelDifference.Kind.LINK, name(place), what));
         }

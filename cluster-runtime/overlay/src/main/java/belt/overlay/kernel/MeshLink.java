@@ -12,7 +12,7 @@ import java.util.TreeMap;
 record MeshLink(Host host, NetworkDelivery ingress) {
     void open() throws InterruptedException {
         String place = host.place(ingress.network().id());
-        int mtu = NetworkNamespaces.mtu(ingress.network(), host);
+        int mtu = NetworkMtu.of(ingress, host);
         String link = MeshRules.NODE_LINK;
         String peer = MeshRules.INGRESS_LINK;
         host.command(Host.NODE, "ip", "link", "del", link).run();

@@ -34,18 +34,7 @@ public final class NetworkNamespaces {
         void closed(String network);
     }
 
-    /// The overhead of VXLAN per packet: outer Ethernet, IP, UDP and VXLAN headers.
-    private static final int HEADERS = 50;
-
-    private static final int HEADERS_IPV6 = 70;
-
-    /// The overhead of WireGuard per packet: outer IP, UDP and WireGuard headers, the checksum, and up to 15 bytes that
-    /// fill the packet.
-    private static final int ENCRYPTION = 75;
-
-    private static final int ENCRYPTION_IPV6 = 95;
-    private static final int USUAL_MTU = 1500;
-    private static final Path MOUNTS = Path.of("/run/netns");
+    static final Path MOUNTS = Path.of("/run/netns");
     private static final List<String> SETTINGS =
             List.of(
                     "net.ipv4.ip_forward=1",
@@ -61,28 +50,6 @@ public final class NetworkNamespaces {
 
     NetworkNamespaces(Host host) {
         this.host = host;
-    }
-
-    /// The MTU of a network.
-    static int mtu(Network network, Host host) {
-        int outer = outerMtu(network);
-        if (network.spec().encrypted()) {
-            outer -= host.address().indexOf(':') < 0 ? ENCRYPTION : ENCRYPTION_IPV6;
-        }
-        return outer - headers(host.address());
-    }
-
-    /// The size of a network's largest packets between nodes.
-    public static int outerMtu(Network network) {
-        String wanted = network.spec().driverOptions().get("com.docker.network.driver.mtu");
-        return wanted == null ? USUAL_MTU : Integer.parseInt(wanted);
-    }
-
-    /// How much larger a packet is between nodes than within its network.
-    ///
-    /// @param address the node's
-    public static int headers(String address) {
-        return address.indexOf(':') < 0 ? HEADERS : HEADERS_IPV6;
     }
 
     /// Creates a network's namespace unless it exists with the right settings.
@@ -112,7 +79,12 @@ public final class NetworkNamespaces {
         }
         loadBridgeFilter();
         host.in(place, () -> settings(delivery));
-        if (!has(links, ": vx0") || !has(links, ": br0: ", "alias " + signature)) {
+        if (!has(links, ": vx0")
+                || !has(
+                        links,
+                        ": br0: ",
+                        "alias " + sender(delivery) + " ",
+                        " " + gateways(delivery))) {
             addVxlan(delivery, place); // interrupts connections
         }
         addBridge(delivery, place, signature, links);
@@ -156,17 +128,30 @@ public final class NetworkNamespaces {
 
     /// Written on the bridge last: a different value means an incomplete network, or one with other settings.
     private String signature(NetworkDelivery delivery) {
+        return sender(delivery)
+                + " mtu "
+                + NetworkMtu.of(delivery, host)
+                + " "
+                + gateways(delivery);
+    }
+
+    /// The settings of the VXLAN device that cannot be changed.
+    private String sender(NetworkDelivery delivery) {
         Network network = delivery.network();
         var words = new ArrayList<String>();
         words.add("belt vni " + network.vni() + " port " + delivery.port());
         if (network.spec().encrypted()) {
             words.add("encrypted");
         }
-        words.add("from " + host.address() + " mtu " + mtu(network, host));
-        // the kernel keeps 255 characters
-        var gateways = network.subnets().stream().map(NetworkNamespaces::gateway).toList();
-        words.add("gateways " + Integer.toHexString(gateways.hashCode()));
+        words.add("from " + host.address());
         return String.join(" ", words);
+    }
+
+    private static String gateways(NetworkDelivery delivery) {
+        // the kernel keeps 255 characters
+        var gateways =
+                delivery.network().subnets().stream().map(NetworkNamespaces::gateway).toList();
+        return "gateways " + Integer.toHexString(gateways.hashCode());
     }
 
     /// The gateway's address with its range's prefix length.
@@ -229,7 +214,10 @@ public final class NetworkNamespaces {
     private void addBridge(
             NetworkDelivery delivery, String place, String signature, List<String> links)
             throws InterruptedException {
-        int mtu = mtu(delivery.network(), host);
+        int mtu = NetworkMtu.of(delivery, host);
+        if (has(links, ": br0: ")) {
+            new LinkPairs(host).resize(place, mtu);
+        }
         var lines = new ArrayList<String>();
         lines.add("link set dev lo up");
         if (!has(links, ": br0: ")) {
@@ -237,8 +225,8 @@ public final class NetworkNamespaces {
             String mac = MacAddress.ofNode(Cidr.parse(host.address()).first().longValue());
             lines.add("link add name br0 address " + mac + " type bridge");
         }
-        lines.add("link set dev br0 mtu " + mtu + " up");
         lines.add("link set dev vx0 mtu " + mtu + " master br0 up");
+        lines.add("link set dev br0 mtu " + mtu + " up");
         links.stream()
                 .filter(NetworkNamespaces::isPort)
                 .map(line -> line.split("[:@]")[1].strip())

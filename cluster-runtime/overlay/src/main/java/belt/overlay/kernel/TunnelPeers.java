@@ -1,40 +1,93 @@
 package belt.overlay.kernel;
 
 import belt.api.Message.Endpoint;
+import belt.api.Message.Gateway;
 import belt.api.Message.NetworkDelivery;
+import belt.api.Message.SitePeer;
 import belt.overlay.table.NetworkTable;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// With whom this node exchanges the traffic of encrypted networks: the nodes that are on one of them too.
+/// With whom this node exchanges packets through one WireGuard link.
 ///
-/// @param needed whether this node is on an encrypted network
-/// @param own this node's public key as the others know it; empty if it has no endpoint there
-/// @param keys the others' public keys by their addresses; nodes without a key are missing
-record TunnelPeers(boolean needed, String own, Map<String, String> keys) {
+/// @param needed whether this node needs the link
+/// @param own this node's public key as the others know it; empty if they know none
+/// @param peers by their addresses, which are the same inside the tunnel as outside
+record TunnelPeers(boolean needed, String own, Map<String, Peer> peers) {
     static final TunnelPeers NONE = new TunnelPeers(false, "", Map.of());
 
+    /// @param key its public key; empty if it has none, and so gets no packets
+    /// @param outside where its encrypted packets are sent; empty if only it can begin
+    /// @param far whether it is in another site: a router between the two may forget them unless they keep talking
+    record Peer(String key, String outside, boolean far) {}
+
     TunnelPeers {
-        keys = Map.copyOf(keys);
+        peers = Map.copyOf(peers);
     }
 
-    static TunnelPeers of(NetworkTable table, String address) {
+    /// The nodes that are on one of this node's encrypted networks.
+    static TunnelPeers ofEncrypted(NetworkTable table, Host host) {
         boolean needed = false;
         String own = "";
-        var keys = new TreeMap<String, String>();
+        var peers = new HashMap<String, Peer>();
         for (NetworkDelivery delivery : table.networks()) {
             if (!delivery.network().spec().encrypted()) {
                 continue;
             }
             needed = true;
             for (Endpoint endpoint : table.endpoints(delivery.network().id())) {
-                if (endpoint.host().equals(address)) {
+                if (endpoint.host().equals(host.address())) {
                     own = endpoint.tunnelKey();
                 } else if (!endpoint.tunnelKey().isEmpty()) {
-                    keys.put(endpoint.host(), endpoint.tunnelKey());
+                    peers.put(endpoint.host(), peer(endpoint, host));
                 }
             }
         }
-        return needed ? new TunnelPeers(true, own, keys) : NONE;
+        return needed ? new TunnelPeers(true, own, peers) : NONE;
+    }
+
+    private static Peer peer(Endpoint endpoint, Host host) {
+        SitePeer node = endpoint.peer();
+        return node != null && isFar(node, host)
+                ? new Peer(endpoint.tunnelKey(), node.location().publicAddress(), true)
+                : new Peer(endpoint.tunnelKey(), endpoint.host(), false);
+    }
+
+    private static boolean isFar(@Nullable SitePeer node, Host host) {
+        return node != null && !node.location().site().equals(host.site());
+    }
+
+    /// The nodes of other sites to which this one may send the frames of a network that is not encrypted.
+    static TunnelPeers ofSites(NetworkTable table, Host host) {
+        if (table.networks().stream().noneMatch(NetworkDelivery::severalSites)) {
+            return NONE;
+        }
+        Stream<Gateway> withTasks =
+                table.networks().stream()
+                        .filter(each -> !each.network().spec().encrypted())
+                        .flatMap(each -> table.endpoints(each.network().id()).stream())
+                        .map(each -> new Gateway(each.node(), each.host(), each.peer()));
+        var nodes = new TreeMap<String, Gateway>();
+        // a machine that joined again is two nodes until the first is removed: the later one counts
+        Stream.concat(table.gateways().stream(), withTasks)
+                .distinct()
+                .sorted(Comparator.comparingLong(Gateway::node))
+                .forEach(each -> nodes.put(each.host(), each));
+        Gateway self = nodes.remove(host.address());
+        var peers = new HashMap<String, Peer>();
+        nodes.forEach((address, node) -> {
+            SitePeer far = node.peer();
+            if (far != null
+                    && isFar(far, host)
+                    && DesiredState.family(address).equals(DesiredState.family(host.address()))) {
+                peers.put(address, new Peer(far.key(), far.location().publicAddress(), true));
+            }
+        });
+        SitePeer own = self == null ? null : self.peer();
+        return peers.isEmpty() ? NONE : new TunnelPeers(true, own == null ? "" : own.key(), peers);
     }
 }

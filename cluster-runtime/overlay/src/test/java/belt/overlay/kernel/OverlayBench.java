@@ -5,12 +5,16 @@ import belt.api.Message.EndpointKey;
 import belt.api.Message.NetworkService;
 import belt.api.Message.NetworkUpdate;
 import belt.api.Message.ServiceKey;
+import belt.linux.Command;
+import belt.model.Network;
 import belt.model.ServiceId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,30 +38,32 @@ public final class OverlayBench {
     private static final int PINGS = 5000;
     private static final int CHANGES = 30;
 
-    private final TwoNodes cluster;
     private final int rounds;
     private final LongAdder received = new LongAdder();
     private boolean missed;
 
-    private OverlayBench(TwoNodes cluster, int rounds) {
-        this.cluster = cluster;
+    private OverlayBench(int rounds) {
         this.rounds = rounds;
     }
 
     /// @param arguments number of rounds; default 7
     public static void main(String[] arguments) throws Exception {
+        var bench = new OverlayBench(arguments.length > 0 ? Integer.parseInt(arguments[0]) : 7);
         var cluster = new TwoNodes();
-        boolean missed;
         try {
-            var bench =
-                    new OverlayBench(
-                            cluster, arguments.length > 0 ? Integer.parseInt(arguments[0]) : 7);
-            bench.run();
-            missed = bench.missed;
+            bench.withinASite(cluster);
         } finally {
             cluster.end(); // Docker's engine leaves its rules behind
         }
-        System.exit(missed ? 1 : 0);
+        Path keys = Files.createTempDirectory("belt-bench");
+        var sites = new TwoSites(keys);
+        try {
+            bench.betweenSites(sites);
+        } finally {
+            sites.remove();
+            Command.of("rm", "-r", keys.toString()).output();
+        }
+        System.exit(bench.missed ? 1 : 0);
     }
 
     @FunctionalInterface
@@ -65,7 +71,7 @@ public final class OverlayBench {
         double of(String from, String to) throws Exception;
     }
 
-    private void run() throws Exception {
+    private void withinASite(TwoNodes cluster) throws Exception {
         String first = cluster.byHand(1, "10.77.0.1");
         String second = cluster.byHand(2, BY_HAND);
         for (String server : List.of(second, cluster.at("s21"))) {
@@ -91,16 +97,42 @@ public final class OverlayBench {
                 cluster.at("s12"),
                 TASKS,
                 0.9);
-        besideDocker();
-        double few = change(10);
-        double many = change(1000);
+        besideDocker(cluster);
+        double few = change(cluster, 10);
+        double many = change(cluster, 1000);
         System.out.printf(
                 "one endpoint more: %.1f ms with 10 services, %.1f ms with 1,000 of 3 endpoints%n",
                 few, many);
         missed |= many > 100;
     }
 
-    private void besideDocker() throws Exception {
+    /// Beside a bare WireGuard tunnel between the same nodes, without containers and VXLAN.
+    private void betweenSites(TwoSites sites) throws Exception {
+        Network shop = Tables.network(Tables.SHOP, 4097, false, "10.50.0.0/24");
+        sites.tell(
+                List.of(shop),
+                List.of(
+                        TwoSites.endpoint(shop, sites.office, "10.50.0.11"),
+                        TwoSites.endpoint(shop, sites.cloud, OURS)),
+                1500);
+        String client = sites.container("c1", shop, sites.office, "10.50.0.11");
+        sites.lab.sink(sites.container("c2", shop, sites.cloud, OURS), SINK, received);
+        sites.tunnelByHand(BY_HAND, "10.77.0.1");
+        sites.lab.sink(sites.cloud.namespace(), SINK, received);
+        sites.lab.echo(sites.cloud.namespace(), ECHO);
+        String node = sites.office.namespace();
+        compare("TCP between sites, MB/s", this::megabytes, client, OURS, node, BY_HAND, 0.9);
+        compare(
+                "TCP between sites, round trips/s",
+                this::roundTrips,
+                client,
+                OURS,
+                node,
+                BY_HAND,
+                0.9);
+    }
+
+    private void besideDocker(TwoNodes cluster) throws Exception {
         if (!DockerOverlay.isPossible()) {
             System.out.println("Docker's own overlay: there is no dockerd here");
             return;
@@ -216,7 +248,7 @@ public final class OverlayBench {
     }
 
     /// The median time until an added or removed endpoint is in force on a node.
-    private double change(int services) throws Exception {
+    private double change(TwoNodes cluster, int services) throws Exception {
         KernelNetworks node = cluster.networks.getFirst();
         var endpoints = new ArrayList<Endpoint>();
         var names = new ArrayList<NetworkService>();
