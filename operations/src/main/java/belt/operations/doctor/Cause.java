@@ -34,6 +34,8 @@ public enum Cause implements ProblemCode {
             "the node advertises an address that the others do not reach",
             "belt machine provision NODE"),
     UNREACHABLE("unreachable", "no packets arrive", Cause.FIREWALL),
+    SITE_UNREACHABLE(
+            "site-unreachable", "no packets pass the tunnel between two sites", Cause.FIREWALL),
     DATA_PORT_TAKEN(
             "data-port-taken",
             "another program has the UDP port of the cluster's networks",

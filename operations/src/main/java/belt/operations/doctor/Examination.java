@@ -102,6 +102,14 @@ public final class Examination {
         List<Known> leaderless = managers.stream().filter(this::isLeaderless).toList();
         ProbePeers pairs = ProbePeers.of(known.size(), random);
         int mtu = known.stream().mapToInt(each -> each.facts().mtu()).max().orElse(0);
+        if (known.stream()
+                .anyMatch(each ->
+                        pairs.peersOf(each.number()).stream()
+                                .anyMatch(peer ->
+                                        !each.facts().hasWayTo(known.get(peer - 1).facts())))) {
+            say(
+                    "nodes of different sites that share no network have no tunnel, and are not probed");
+        }
         Map<Integer, PathReport> reports = probe(known, pairs, mtu, unexamined);
         if (reports.values().stream().anyMatch(each -> isIncomplete(each, mtu))) {
             // a busy node may have missed the window
@@ -312,6 +320,7 @@ public final class Examination {
         for (Known each : known) {
             Map<Integer, String> peers =
                     pairs.peersOf(each.number()).stream()
+                            .filter(peer -> each.facts().hasWayTo(known.get(peer - 1).facts()))
                             .collect(
                                     Collectors.toMap(
                                             Function.identity(),

@@ -40,6 +40,10 @@ public record Path(
         return datagram || frame > 0;
     }
 
+    boolean crossesSites() {
+        return !from.facts().site().equals(to.facts().site());
+    }
+
     boolean touches(ExaminedNode node) {
         return from.equals(node) || to.equals(node);
     }

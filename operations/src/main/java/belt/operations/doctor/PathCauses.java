@@ -20,6 +20,12 @@ import java.util.stream.Collectors;
 /// @param nodes all examined nodes
 /// @param byWay the paths between those of them that probed each other
 record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
+    /// As nodes call it among their differences.
+    private static final String SITE_TUNNEL = "tunnel to other sites";
+
+    /// What that tunnel adds to a packet.
+    private static final int BETWEEN_SITES = 80;
+
     /// @param from the sender's number
     /// @param to the receiver's number
     record Way(int from, int to) {}
@@ -74,12 +80,20 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
     /// Why a node is not reached although nothing is closed: it advertises the address of an interface to which the
     /// others have no way, while another of its interfaces is on their network.
     Optional<Finding> wrongInterface(ExaminedNode node) {
-        List<Path> in = byWay.values().stream().filter(each -> each.to().equals(node)).toList();
+        List<Path> in =
+                byWay.values().stream()
+                        .filter(each -> each.to().equals(node) && !each.crossesSites())
+                        .toList();
         Optional<Address> advertised = node.advertised();
         if (in.isEmpty() || in.stream().anyMatch(Path::arrives) || advertised.isEmpty()) {
             return Optional.empty();
         }
-        List<ExaminedNode> others = nodes.stream().filter(each -> !each.equals(node)).toList();
+        List<ExaminedNode> others =
+                nodes.stream()
+                        .filter(each ->
+                                !each.equals(node)
+                                        && each.facts().site().equals(node.facts().site()))
+                        .toList();
         if (others.stream().anyMatch(each -> ExaminedNode.isNear(advertised.get(), each))) {
             return Optional.empty();
         }
@@ -135,6 +149,12 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
         if (path.frame() == 0 && path.echo()) {
             return Optional.of(Cause.CHECKSUMS_WRONG);
         }
+        if (path.crossesSites() && !path.arrives()) {
+            // a node that could not make its end says why
+            return hasNoTunnel(path.from()) || hasNoTunnel(path.to())
+                    ? Optional.empty()
+                    : Optional.of(Cause.SITE_UNREACHABLE);
+        }
         if (path.frame() == 0) {
             return Optional.of(
                     path.datagram() || path.stream() ? Cause.DATA_PORT_CLOSED : Cause.UNREACHABLE);
@@ -155,6 +175,11 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
     private static boolean hasChangedLink(ExaminedNode node) {
         return node.facts().differences().stream()
                 .anyMatch(each -> NodeCauses.cause(each) == Cause.LINK_CHANGED);
+    }
+
+    private static boolean hasNoTunnel(ExaminedNode node) {
+        return node.facts().differences().stream()
+                .anyMatch(each -> each.where().equals(SITE_TUNNEL));
     }
 
     /// Interfaces that pass less than the networks need.
@@ -233,6 +258,11 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
                                     + port
                                     + "/udp are lost, "
                                     + (datagrams ? "other packets arrive" : "TCP arrives"));
+            case SITE_UNREACHABLE ->
+                    Finding.of(
+                            cause,
+                            List.of(node.name()),
+                            where + ": WireGuard on 51821/udp has no answer");
             case ENCRYPTED_PORT_CLOSED ->
                     Finding.of(
                             cause,
@@ -258,7 +288,7 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
                 int size = broken.stream().mapToInt(Path::frame).min().orElse(0);
                 yield large(
                         List.of(node.name()),
-                        size,
+                        size + (node.facts().tunnels().isEmpty() ? 0 : BETWEEN_SITES),
                         where
                                 + ": packets of "
                                 + size

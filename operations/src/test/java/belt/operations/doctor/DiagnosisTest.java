@@ -65,6 +65,11 @@ class DiagnosisTest {
                             "node1 → node3: VXLAN frames",
                             answers -> answers.frames(1, 3, 0)),
                     new Case(
+                            "51821/udp is dropped between two sites",
+                            Cause.SITE_UNREACHABLE,
+                            "node3 ↔ node1, node2, node4: WireGuard on 51821/udp has no answer",
+                            answers -> answers.cutOffSiteOf(3)),
+                    new Case(
                             "51820/udp is dropped",
                             Cause.ENCRYPTED_PORT_CLOSED,
                             "node3 ↔ node1, node2, node4: WireGuard on 51820/udp has no answer",
