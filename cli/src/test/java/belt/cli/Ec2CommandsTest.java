@@ -94,4 +94,73 @@ class Ec2CommandsTest {
         run.belt(0, "rm", "-y", "--accept-risk", "data-loss", "@all");
         assertThat(ec2.liveInstances("us-east-1")).isEmpty();
     }
+
+    private void refusesFile(String machines, String... words) throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve("belt.yaml"),
+                        "cluster: demo\nprovider: aws\nmachines:\n" + machines);
+        run.belt(2, "up", file.toString(), "--plan");
+        assertThat(run.err).contains(words);
+        run.belt(2, "up", file.toString(), "-y", "--accept-risk", "cost");
+        assertThat(run.err).contains(words);
+        assertThat(ec2.calls()).doesNotContainKey("RunInstances");
+        assertThat(folder.resolve(".belt/demo")).doesNotExist();
+    }
+
+    @Test
+    void upRefusesTheDefaultVpcsOfTwoRegionsBeforeAnythingIsMade() throws IOException {
+        refusesFile(
+                """
+                  - {name: m, role: manager, region: us-east-1}
+                  - {name: w, region: eu-west-1}
+                """,
+                "site aws/us-east-1 (m) has 172.31.0.0/16 and site aws/eu-west-1 (w) has 172.31.0.0/16",
+                "vpc-id",
+                "join.sites-overlap");
+    }
+
+    @Test
+    void upRefusesAManagerThatAnotherSiteCannotReach() throws IOException {
+        refusesFile(
+                """
+                  - {name: m, role: manager, provider: generic, options: {address: "127.0.0.1:1"}}
+                  - {name: w}
+                """,
+                "the manager m of site default has no public address, so site aws/us-east-1 (w) cannot reach it",
+                "join.site-unreachable");
+    }
+
+    @Test
+    void upRefusesTwoAccountsAtOneProvider() throws IOException {
+        refusesFile(
+                """
+                  - {name: m, role: manager}
+                  - {name: w, options: {profile: other}}
+                """,
+                "w has profile 'other' at aws, and m has ''");
+    }
+
+    @Test
+    void machinesThatJoinNothingMayBeInOverlappingSites() {
+        run.belt(0, "cluster", "new", "--driver", "aws", "demo");
+        run.belt(
+                0,
+                "-c",
+                "demo",
+                "create",
+                "t3.micro",
+                "web[1:2]",
+                "--bare",
+                "--region",
+                "us-east-1,eu-west-1",
+                "-y",
+                "--accept-risk",
+                "cost");
+        run.belt(0, "-c", "demo", "ls", "-o", "wide");
+        assertThat(run.out)
+                .contains("SITE")
+                .containsPattern("aws/us-east-1 +172\\.31\\.")
+                .containsPattern("aws/eu-west-1 +172\\.31\\.");
+    }
 }

@@ -1,18 +1,22 @@
 package belt.provision;
 
 import belt.core.BeltException;
+import belt.provider.Site;
 import belt.provision.step.NodeBundle;
 import belt.templates.NodeFile;
 import belt.templates.NodeFileRenderer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /// Writes the script by which a machine becomes a node by itself at its first boot: the plan that is otherwise carried
 /// out over SSH, for a machine without known facts. Its only secret is the ticket, for which it has a placeholder.
 ///
 /// @param cluster the cluster's name
-/// @param managers the managers to contact, host:port
+/// @param places where the machines will be, at least one
+/// @param tunnels whether they need WireGuard, because the cluster has several sites
 /// @param rootPem the cluster's root certificate
 /// @param bundles the node bundles that those managers serve, one per architecture
 /// @param engine whether it gets an engine
@@ -21,7 +25,8 @@ import java.util.Map;
 /// @param operator the operator's own script, which runs first; empty for none
 public record JoinScript(
         String cluster,
-        List<String> managers,
+        List<Place> places,
+        boolean tunnels,
         String rootPem,
         List<NodeBundle> bundles,
         boolean engine,
@@ -29,14 +34,33 @@ public record JoinScript(
         SysctlProfile kernel,
         String operator) {
     private static final String NAMES = "@BELT_NAMES@";
+    private static final String REGION = "@BELT_REGION@";
     private static final String TICKET = "@BELT_TICKET@";
 
     private static final String END_OF_OPERATOR = "END_OF_OPERATOR";
 
     public JoinScript {
-        managers = List.copyOf(managers);
+        places = List.copyOf(places);
         bundles = List.copyOf(bundles);
         labels = List.copyOf(labels);
+    }
+
+    /// @param region the provider's name of a region; the last place also stands for every other one
+    /// @param site the site of the machines there
+    /// @param managers the managers to contact from there
+    public record Place(String region, Site site, List<Manager> managers) {
+        public Place {
+            managers = List.copyOf(managers);
+        }
+    }
+
+    /// @param contacted where a machine reaches it, host:port
+    /// @param certified its cluster address, which its certificate names, host:port
+    public record Manager(String contacted, String certified) {
+        /// One of the machine's own site.
+        public static Manager near(String address) {
+            return new Manager(address, address);
+        }
     }
 
     /// The script with its placeholders.
@@ -56,7 +80,8 @@ public record JoinScript(
                 renderer.render(
                         new NodeFile.JoinScript(
                                 cluster,
-                                String.join(" ", managers),
+                                cases(),
+                                tunnels,
                                 bundles.stream()
                                         .map(each ->
                                                 new NodeFile.JoinScript.Bundle(
@@ -73,6 +98,30 @@ public record JoinScript(
                                 operator.strip())));
     }
 
+    private List<NodeFile.JoinScript.Place> cases() {
+        var cases = new ArrayList<NodeFile.JoinScript.Place>();
+        for (Place place : places) {
+            cases.add(
+                    new NodeFile.JoinScript.Place(
+                            cases.size() == places.size() - 1 ? "*" : word(place.region()),
+                            place.site().name(),
+                            String.join(" ", place.site().ranges()),
+                            place.managers().stream()
+                                    .map(Manager::contacted)
+                                    .collect(Collectors.joining(" ")),
+                            place.managers().stream()
+                                    .filter(each -> !each.contacted().equals(each.certified()))
+                                    .map(each -> each.contacted() + "=" + each.certified())
+                                    .collect(Collectors.joining(" "))));
+        }
+        return cases;
+    }
+
+    /// A region as a word of the script; providers take its name in any case.
+    private static String word(String region) {
+        return region.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]", "_");
+    }
+
     private NodeFile.JoinScript.Files files(NodeFileRenderer renderer) {
         var services = new ArrayList<NodeFile.SuperviseScript.Service>();
         if (engine) {
@@ -83,12 +132,14 @@ public record JoinScript(
                 renderer.render(
                         new NodeFile.BeltdConfig(
                                 "@BELT_ADDRESS@",
+                                "",
+                                "",
                                 "@BELT_NAME@",
                                 engine ? NodePaths.DOCKER_SOCKET : "",
                                 labels,
                                 "info")),
                 renderer.render(new NodeFile.BeltdUnit(NodePaths.BELTD, NodePaths.CONFIG, engine)),
-                renderer.render(new NodeFile.SuperviseScript(services)),
+                CompactScript.packed(renderer.render(new NodeFile.SuperviseScript(services))),
                 NodePaths.MUSL_JAVA,
                 engine
                         ? renderer.render(new NodeFile.EngineConfig(EngineSettings.fresh(labels)))
@@ -100,8 +151,11 @@ public record JoinScript(
     ///
     /// @param script the result of {@link #text}
     /// @param names the call's machines, in the call's order
+    /// @param region their region
     /// @param ticket their ticket
-    public static String filled(String script, List<String> names, String ticket) {
-        return script.replace(NAMES, String.join(" ", names)).replace(TICKET, ticket);
+    public static String filled(String script, List<String> names, String region, String ticket) {
+        return script.replace(NAMES, String.join(" ", names))
+                .replace(REGION, word(region))
+                .replace(TICKET, ticket);
     }
 }

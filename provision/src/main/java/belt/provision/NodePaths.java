@@ -54,6 +54,9 @@ public final class NodePaths {
     public static final String LOG_DIR = "/var/log/belt";
     public static final String STATE_DIR = "/var/lib/belt";
 
+    /// Exists while the node is in a cluster.
+    static final String NODE_CERTIFICATE = STATE_DIR + "/certificates/swarm-node.pem";
+
     /// Node bundles that a manager serves, each named by its digest.
     public static final String SHELF = "/var/lib/belt/bundles";
 

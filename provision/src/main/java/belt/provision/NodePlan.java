@@ -13,11 +13,13 @@ import java.util.Optional;
 /// @param reached stage → the number of steps after which it is reached
 /// @param promises conditions that must hold before the node is ready
 /// @param rollback the way back if another version of beltd does not start; empty if the version stays
+/// @param addresses those that it writes into `beltd.yaml`
 record NodePlan(
         Plan plan,
         Map<NodeStage, Integer> reached,
         List<Promise> promises,
-        Optional<Rollback> rollback) {
+        Optional<Rollback> rollback,
+        NodeAddresses addresses) {
     /// @param version the one that ran before
     /// @param steps start it again; the last one waits for it
     record Rollback(String version, List<Step> steps) {}

@@ -33,7 +33,7 @@ final class NodePlanner {
             Stream.concat(
                             Stream.of(
                                     NodePaths.CONFIG_DIR,
-                                    NodePaths.CONFIG,
+                                    NodePaths.NODE_CERTIFICATE,
                                     NodePaths.SUPERVISE,
                                     NodePaths.SYSCTL_DIR,
                                     NodePaths.SYSCTL_OFF,
@@ -56,6 +56,7 @@ final class NodePlanner {
     private final boolean systemd;
     private final EnginePlanner engine;
     private final NodeDaemon beltd;
+    private final NodeAddresses addresses;
     private final List<Step> steps = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private Optional<NodePlan.Rollback> rollback = Optional.empty();
@@ -73,6 +74,7 @@ final class NodePlanner {
                 };
         this.engine = new EnginePlanner(facts, spec, system(), systemd);
         this.beltd = NodeDaemon.beltd(systemd);
+        this.addresses = NodeAddresses.of(spec.name(), spec.network(), facts);
     }
 
     /// The operator's choice, now or earlier, before what the machine says of itself.
@@ -91,6 +93,7 @@ final class NodePlanner {
         return new FactsReader.Request(
                 FILES,
                 List.of(
+                        NodePaths.CONFIG,
                         NodePaths.ENGINE_CONFIG,
                         NodePaths.TLS_CA,
                         NodePaths.TLS_SERVER,
@@ -126,7 +129,8 @@ final class NodePlanner {
                 new Plan(spec.name(), steps, notes),
                 reached,
                 promises(bundle.isPresent()),
-                rollback);
+                rollback,
+                addresses);
     }
 
     /// The daemons that must answer in the end, also if the plan is empty. A hanging beltd may be restarted, since its
@@ -299,11 +303,16 @@ final class NodePlanner {
                     .map(each -> new Step.InstallNetworkTools(each.program(), each.networkTools()))
                     .ifPresent(steps::add);
         }
+        if (spec.network().tunnels()) {
+            WireGuardPackages.step(facts).ifPresent(steps::add);
+        }
     }
 
     private NodeFile.BeltdConfig config() {
         return new NodeFile.BeltdConfig(
-                spec.advertiseAddress(),
+                addresses.cluster(),
+                addresses.site(),
+                addresses.publicAddress(),
                 spec.name(),
                 engine.wanted() ? NodePaths.DOCKER_SOCKET : "",
                 spec.labels(),

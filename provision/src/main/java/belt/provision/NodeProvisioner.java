@@ -7,7 +7,7 @@ import belt.core.Outcome;
 import belt.core.StopRequest;
 import belt.provision.facts.FactsReader;
 import belt.provision.facts.HostFacts;
-import belt.provision.neighbour.NeighbourCarrier;
+import belt.provision.neighbour.SiteCarriers;
 import belt.provision.ssh.OwnHostKey;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
@@ -21,7 +21,9 @@ import belt.provision.step.StepRunner;
 import belt.templates.NodeFileRenderer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -81,7 +83,9 @@ public final class NodeProvisioner {
     /// @param changed whether there was something to do
     /// @param lines the executed plan, a line a step
     /// @param notes notes for the operator
-    public record Provisioned(boolean changed, List<String> lines, List<String> notes) {
+    /// @param addresses those that the node has now
+    public record Provisioned(
+            boolean changed, List<String> lines, List<String> notes, NodeAddresses addresses) {
         public Provisioned {
             lines = List.copyOf(lines);
             notes = List.copyOf(notes);
@@ -116,14 +120,16 @@ public final class NodeProvisioner {
     public record Limits(int parallel, Duration reach, Duration refusedGrace, StopRequest stop) {}
 
     /// Waits for each machine, plans, and executes, many in parallel. One machine's failure does not stop the others.
-    /// Most machines get their node bundle from another one, and of a newer version only what they lack.
+    /// Most machines get their node bundle from another one of their site, and of a newer version only what they lack.
     ///
     /// @return one outcome per request, in their order
     /// @throws InterruptedException if a stop was requested: no machine is in the middle of a step
     public List<Outcome<Provisioned>> provision(
             SshClient client, List<NodeRequest> specs, Limits limits, Listener listener)
             throws InterruptedException {
-        try (var carrier = new NeighbourCarrier(client, specs.size(), limits.parallel());
+        Map<String, String> sites = new HashMap<>();
+        specs.forEach(each -> sites.put(each.target().node(), each.spec().network().told().site()));
+        try (var carrier = new SiteCarriers(client, sites, limits.parallel());
                 var updates = new BundleUpdates()) {
             var together =
                     new NodeProvisioner(factsReader, renderer, new StepRunner(carrier, updates));
@@ -132,7 +138,10 @@ public final class NodeProvisioner {
                             .map(wanted ->
                                     new Fanout.Job<>(
                                             wanted.spec().name(),
-                                            () -> together.one(client, wanted, limits, listener)))
+                                            () ->
+                                                    together.one(
+                                                            client, carrier, wanted, limits,
+                                                            listener)))
                             .toList();
             return new Fanout(limits.parallel()).run(jobs, listener.onOutcome());
         }
@@ -159,7 +168,12 @@ public final class NodeProvisioner {
         }
     }
 
-    private Provisioned one(SshClient client, NodeRequest wanted, Limits limits, Listener listener)
+    private Provisioned one(
+            SshClient client,
+            SiteCarriers carriers,
+            NodeRequest wanted,
+            Limits limits,
+            Listener listener)
             throws InterruptedException {
         Deadline deadline = Deadline.in(limits.reach());
         try (SshSession session =
@@ -181,6 +195,7 @@ public final class NodeProvisioner {
                 OwnHostKey.make(session, client).ifPresent(notes::add);
             }
             NodePlan planned = nodePlan(facts, wanted.spec(), wanted.target().user());
+            carriers.locate(wanted.target().node(), planned.addresses().cluster());
             notes.addAll(runOrRollBack(session, planned, listener, limits.stop()));
             var steps = new ArrayList<>(planned.plan().steps());
             for (NodePlan.Promise promise : planned.promises()) {
@@ -188,7 +203,7 @@ public final class NodeProvisioner {
             }
             listener.onStage().accept(node, NodeStage.READY);
             var done = new Plan(node, steps, planned.plan().notes());
-            return new Provisioned(!done.isEmpty(), done.lines(), notes);
+            return new Provisioned(!done.isEmpty(), done.lines(), notes, planned.addresses());
         }
     }
 

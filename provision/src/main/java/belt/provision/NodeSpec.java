@@ -11,20 +11,31 @@ import java.util.Optional;
 /// The desired state of a node's machine.
 ///
 /// @param name the node's name; the machine's host name afterwards
-/// @param advertiseAddress its address for the other nodes
+/// @param network where the operator and the other nodes reach it
 /// @param labels engine labels, `key=value`
 /// @param software the software to install
 /// @param kernel the kernel profile
 /// @param tls the server side of the Docker API over TLS
 public record NodeSpec(
         String name,
-        String advertiseAddress,
+        WantedNetwork network,
         List<String> labels,
         Software software,
         SysctlProfile kernel,
         TlsSource tls) {
     public NodeSpec {
         labels = List.copyOf(labels);
+    }
+
+    /// For a machine with one address for everything.
+    public NodeSpec(
+            String name,
+            String address,
+            List<String> labels,
+            Software software,
+            SysctlProfile kernel,
+            TlsSource tls) {
+        this(name, WantedNetwork.at(address), labels, software, kernel, tls);
     }
 
     /// @param system the system whose packages it uses; empty for what the machine says of itself

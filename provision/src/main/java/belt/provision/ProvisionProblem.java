@@ -25,6 +25,9 @@ public enum ProvisionProblem implements ProblemCode {
     USER_DATA(
             "provision.user-data-unusable",
             "Change that line of the user data, or leave --join or --user-data out"),
+    CLUSTER_ADDRESS(
+            "provision.cluster-address",
+            "Give the server a cluster-address that is one of its interfaces or their addresses"),
     NO_BUNDLE(
             "provision.no-bundle",
             "Build it with ./belt version on a host of the machine's architecture, then run belt resume"),

@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
+import belt.provider.Site;
 import belt.provision.step.NodeBundle;
 import belt.provision.system.PackageManager;
+import belt.templates.NodeFile;
 import belt.templates.NodeFileRenderer;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class JoinScriptTest {
     private static final String ROOT =
@@ -23,7 +29,14 @@ class JoinScriptTest {
     private static String script(boolean engine, String operator) {
         return new JoinScript(
                         "demo",
-                        List.of("10.0.0.1:2377", "10.0.0.2:2377", "10.0.0.3:2377"),
+                        List.of(
+                                new JoinScript.Place(
+                                        "",
+                                        new Site("", List.of(), true),
+                                        Stream.of("10.0.0.1:2377", "10.0.0.2:2377", "10.0.0.3:2377")
+                                                .map(JoinScript.Manager::near)
+                                                .toList())),
+                        false,
                         ROOT,
                         List.of(
                                 new NodeBundle(Path.of("x"), "a".repeat(64), "0.1.0", "x86_64"),
@@ -85,10 +98,115 @@ class JoinScriptTest {
 
     @Test
     void fillsTheGapsOfACall() {
-        assertThat(JoinScript.filled(script(false, ""), List.of("w1", "w2"), "T"))
+        assertThat(JoinScript.filled(script(false, ""), List.of("w1", "w2"), "ams3", "T"))
                 .contains("names='w1 w2'")
                 .contains("<<'END_OF_FILE'\nT\nEND_OF_FILE")
                 .doesNotContain("@BELT_NAMES@")
                 .doesNotContain("@BELT_TICKET@");
+    }
+
+    private static String inSites() {
+        var near = JoinScript.Manager.near("172.31.0.1:2377");
+        var far = new JoinScript.Manager("203.0.113.1:2377", "172.31.0.1:2377");
+        return new JoinScript(
+                        "demo",
+                        List.of(
+                                new JoinScript.Place(
+                                        "eu-west-1",
+                                        new Site("aws/eu-west-1", List.of("172.31.0.0/16"), true),
+                                        List.of(near)),
+                                new JoinScript.Place(
+                                        "ams3",
+                                        new Site("digitalocean/ams3", List.of(), true),
+                                        List.of(far))),
+                        true,
+                        ROOT,
+                        List.of(
+                                new NodeBundle(Path.of("x"), "a".repeat(64), "0.1.0", "x86_64"),
+                                new NodeBundle(Path.of("y"), "b".repeat(64), "0.1.0", "aarch64")),
+                        true,
+                        List.of(),
+                        new SysctlProfile(3000, 100),
+                        "")
+                .text(new NodeFileRenderer());
+    }
+
+    /// Runs the parts of the script that find the addresses, on a machine with these.
+    private static String found(Path folder, String region, String addresses, String instanceData)
+            throws IOException, InterruptedException {
+        String text = JoinScript.filled(inSites(), List.of("w1"), region, "T");
+        Path data = Files.writeString(folder.resolve("instance-data.json"), instanceData);
+        String ip =
+                "ip() { for a in "
+                        + addresses
+                        + "; do case \"$*$a\" in *' to '*/16172.31.*) ;; *' to '*) continue ;; esac; echo \"2: eth inet $a/20 scope global eth\"; done; }\n";
+        String script =
+                "set -eu\n"
+                        + ip
+                        + between(text, "case '", "version=")
+                        + between(text, "told()", "name=''")
+                        + between(text, "address=''", "say \"join: $name")
+                        + "echo $site $address $public $managers";
+        Process shell =
+                new ProcessBuilder(
+                                "sh",
+                                "-c",
+                                script.replace(
+                                        "/run/cloud-init/instance-data.json", data.toString()))
+                        .redirectErrorStream(true)
+                        .start();
+        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(shell.waitFor()).as(output).isZero();
+        return output.strip();
+    }
+
+    private static String between(String text, String from, String to) {
+        int start = text.indexOf(from);
+        return text.substring(start, text.indexOf(to, start));
+    }
+
+    @Test
+    void anInstanceFindsItsPublicAddressInWhatCloudInitHasRead(@TempDir Path folder)
+            throws IOException, InterruptedException {
+        String data =
+                "{\n \"public-ipv4s\": \"198.51.100.1\",\n \"public-ipv4\": \"203.0.113.9\",\n}";
+        assertThat(found(folder, "eu-west-1", "172.31.0.9 10.9.9.9", data))
+                .isEqualTo("aws/eu-west-1 172.31.0.9 203.0.113.9 172.31.0.1:2377");
+        assertThat(found(folder, "eu-west-1", "172.31.0.9", "{}"))
+                .isEqualTo("aws/eu-west-1 172.31.0.9 172.31.0.1:2377");
+    }
+
+    @Test
+    void aDropletFindsBothAddressesOnItsInterfaces(@TempDir Path folder)
+            throws IOException, InterruptedException {
+        assertThat(found(folder, "ams3", "198.51.100.9 10.18.0.5 10.110.0.9 172.17.0.1", "{}"))
+                .isEqualTo("digitalocean/ams3 10.110.0.9 198.51.100.9 203.0.113.1:2377");
+    }
+
+    @Test
+    void withSeveralSitesItInstallsWireGuardAndStillFitsEc2() {
+        assertThat(inSites())
+                .contains(
+                        "add wireguard-tools",
+                        "add wireguard-go",
+                        "certified='203.0.113.1:2377=172.31.0.1:2377'")
+                .doesNotContain("169.254")
+                .hasSizeLessThan(LONGEST);
+        assertThat(script(true, "")).doesNotContain("wireguard", "public-addr");
+    }
+
+    @Test
+    void unpacksTheSupervisorThatProvisioningWouldWrite() throws IOException, InterruptedException {
+        String unpack =
+                between(script(false, ""), "base64 -d", "chmod 755")
+                        .replace(">/etc/belt/supervise", "");
+        Process shell = new ProcessBuilder("sh", "-c", unpack).start();
+        assertThat(new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .isEqualTo(
+                        new NodeFileRenderer()
+                                .render(
+                                        new NodeFile.SuperviseScript(
+                                                List.of(NodePlanner.BELTD_SERVICE))));
+        assertThat(shell.waitFor()).isZero();
     }
 }

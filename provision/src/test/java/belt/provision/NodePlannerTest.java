@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.provider.MachineNetwork;
 import belt.provision.NodeSpec.BundleSource;
 import belt.provision.NodeSpec.EngineSpec;
 import belt.provision.NodeSpec.Supervision;
@@ -350,5 +351,42 @@ class NodePlannerTest {
                         Map.of("0.8", "x", "0.9", "y"), "0.9", true, true, "old", true));
 
         assertThat(summaries(plan(facts))).contains("remove /opt/belt/0.8");
+    }
+
+    private Plan inSite(TestFacts facts) {
+        NodeSpec usual = spec();
+        var network =
+                new WantedNetwork(
+                        "203.0.113.9",
+                        new MachineNetwork("aws/eu-west-1", "172.31.0.9", "203.0.113.9"),
+                        true);
+        var spec =
+                new NodeSpec(
+                        usual.name(),
+                        network,
+                        usual.labels(),
+                        usual.software(),
+                        usual.kernel(),
+                        usual.tls());
+        return new NodePlanner(
+                        RENDERER, facts.network("eth0", "eth0 172.31.0.9").build(), spec, "root")
+                .plan()
+                .plan();
+    }
+
+    @Test
+    void aNodeOfSeveralSitesGetsItsAddressesAndWhatItLacksOfWireGuard() {
+        Plan plan = inSite(new TestFacts());
+        assertThat(summaries(plan)).contains("install wireguard-tools, wireguard-go");
+        assertThat(plan.steps())
+                .anyMatch(step ->
+                        step instanceof Step.WriteFile file
+                                && file.content()
+                                        .contains(
+                                                "advertise-addr: \"172.31.0.9\"\nsite: \"aws/eu-west-1\"\npublic-addr: \"203.0.113.9\"\nhostname:"));
+        assertThat(summaries(inSite(new TestFacts().wireGuard(false, true))))
+                .contains("install wireguard-tools");
+        assertThat(summaries(inSite(new TestFacts().wireGuard(true, true))))
+                .noneMatch(line -> line.contains("wireguard"));
     }
 }

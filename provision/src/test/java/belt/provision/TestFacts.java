@@ -4,11 +4,14 @@ import belt.provision.facts.HostFacts;
 import belt.provision.facts.HostFacts.FileFact;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Facts to plan with: a fresh Debian 12 by default.
 final class TestFacts {
+    private HostFacts.Network network = new HostFacts.Network(List.of(), "", false, false);
     private Map<String, String> os =
             Map.of("ID", "debian", "VERSION_ID", "12", "PRETTY_NAME", "Debian GNU/Linux 12");
     private String manager = "apt-get";
@@ -115,6 +118,25 @@ final class TestFacts {
         return this;
     }
 
+    /// @param addresses each as `INTERFACE ADDRESS`
+    TestFacts network(String defaultRoute, String... addresses) {
+        network =
+                new HostFacts.Network(
+                        Stream.of(addresses)
+                                .map(each -> each.split(" "))
+                                .map(words -> new HostFacts.Address(words[0], words[1]))
+                                .toList(),
+                        defaultRoute,
+                        network.wireGuardTools(),
+                        network.wireGuardLinks());
+        return this;
+    }
+
+    TestFacts wireGuard(boolean tools, boolean links) {
+        network = new HostFacts.Network(network.addresses(), network.defaultRoute(), tools, links);
+        return this;
+    }
+
     HostFacts build() {
         return new HostFacts(
                 new HostFacts.OperatingSystem(
@@ -131,6 +153,7 @@ final class TestFacts {
                 engine,
                 beltd,
                 files,
-                kernel);
+                kernel,
+                network);
     }
 }

@@ -153,12 +153,16 @@ public sealed interface NodeFile {
     /// `/etc/belt/beltd.yaml`.
     ///
     /// @param advertiseAddr its address for the other nodes
+    /// @param site the name of its site; empty for the default site
+    /// @param publicAddr its address for other sites; empty if it has none of its own
     /// @param hostname the node's name
     /// @param engineSocket the local engine's socket; empty on nodes without an engine
     /// @param labels engine labels, `key=value`
     /// @param logLevel `debug`, `info`, `warn` or `error`
     record BeltdConfig(
             String advertiseAddr,
+            String site,
+            String publicAddr,
             String hostname,
             String engineSocket,
             List<String> labels,
@@ -178,6 +182,10 @@ public sealed interface NodeFile {
             return Map.of(
                     "advertiseAddr",
                     advertiseAddr,
+                    "site",
+                    site,
+                    "publicAddr",
+                    publicAddr,
                     "hostname",
                     hostname,
                     "engineSocket",
@@ -189,11 +197,12 @@ public sealed interface NodeFile {
         }
     }
 
-    /// The script that a machine runs at its first boot to become a node by itself. It contains `@BELT_NAMES@` and
+    /// The script that a machine runs at its first boot to become a node by itself. It contains `@BELT_NAMES@`, `@BELT_REGION@` and
     /// `@BELT_TICKET@` as placeholders for values that differ between calls of the provider.
     ///
     /// @param cluster the cluster's name
-    /// @param managers the managers to contact, `host:port`, separated by blanks
+    /// @param places what depends on the region of a call
+    /// @param tunnels whether the machine needs WireGuard
     /// @param bundles the node bundles that managers serve
     /// @param kernel the kernel settings
     /// @param rootPem the cluster's root certificate
@@ -201,7 +210,8 @@ public sealed interface NodeFile {
     /// @param operator the operator's own script, which runs first; empty for none
     record JoinScript(
             String cluster,
-            String managers,
+            List<Place> places,
+            boolean tunnels,
             List<Bundle> bundles,
             Kernel kernel,
             String rootPem,
@@ -209,8 +219,17 @@ public sealed interface NodeFile {
             String operator)
             implements NodeFile {
         public JoinScript {
+            places = List.copyOf(places);
             bundles = List.copyOf(bundles);
         }
+
+        /// @param region a pattern of the shell's `case` for the call's region
+        /// @param site the site's name; empty for the default site
+        /// @param ranges those of its cluster addresses, separated by blanks
+        /// @param managers the managers to contact from there, `host:port`, separated by blanks
+        /// @param certified `contacted=named` for those whose certificate names another address, separated by blanks
+        public record Place(
+                String region, String site, String ranges, String managers, String certified) {}
 
         /// @param version the same for all architectures
         /// @param arch as `uname -m` reports it
@@ -230,7 +249,7 @@ public sealed interface NodeFile {
 
         /// @param config `beltd.yaml`, with `@BELT_NAME@` and `@BELT_ADDRESS@` for values known only on the machine
         /// @param unit `beltd.service`
-        /// @param supervise for machines without systemd
+        /// @param supervise for machines without systemd, by gzip and Base64
         /// @param muslJava the folder of Alpine's own Java
         /// @param engineConfig `daemon.json`; empty for machines without an engine
         /// @param dockerSource `docker-ce.repo`, for systems without an engine of their own
@@ -251,7 +270,24 @@ public sealed interface NodeFile {
         public Map<String, Object> variables() {
             var all = new LinkedHashMap<String, Object>();
             all.put("cluster", cluster);
-            all.put("managers", managers);
+            all.put(
+                    "places",
+                    places.stream()
+                            .map(p ->
+                                    Map.of(
+                                            "region",
+                                            p.region(),
+                                            "site",
+                                            p.site(),
+                                            "ranges",
+                                            p.ranges(),
+                                            "managers",
+                                            p.managers(),
+                                            "certified",
+                                            p.certified()))
+                            .toList());
+            all.put("sited", places.stream().anyMatch(p -> !p.site().isEmpty()));
+            all.put("tunnels", tunnels);
             all.put("version", bundles.getFirst().version());
             all.put(
                     "bundles",

@@ -77,6 +77,8 @@ class NodeFileRendererTest {
                 "beltd.yaml",
                 new NodeFile.BeltdConfig(
                         "10.77.1.1",
+                        "",
+                        "",
                         "node1",
                         "/run/docker.sock",
                         List.of("zone=a", "say=\"hi: #there\""),

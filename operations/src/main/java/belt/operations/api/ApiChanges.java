@@ -34,6 +34,11 @@ public record ApiChanges(ClusterClient client, Access access) {
         changing("let it join a cluster").join(managers, token, advertise);
     }
 
+    /// As {@link ClusterClient#suggestManagers}.
+    public void suggestManagers(List<String> managers) {
+        changing("tell it the managers' addresses").suggestManagers(managers);
+    }
+
     /// As {@link ClusterClient#leave}.
     public void leave(boolean force) {
         changing("let it leave its cluster").leave(force);

@@ -29,8 +29,7 @@ public final class ClusterSites {
 
     public static ClusterSites of(ClusterState cluster) {
         return new ClusterSites(
-                cluster,
-                cluster.read(MARK).isEmpty() && !cluster.inventory().read().machines().isEmpty());
+                cluster, cluster.read(MARK).isEmpty() && !cluster.inventory().isEmpty());
     }
 
     /// Called before machines are added: a cluster without any has no addresses to keep.

@@ -8,12 +8,15 @@ import belt.core.Outcome;
 import belt.core.StopRequest;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
+import belt.operations.api.ManagerPlace;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.ClusterSites;
 import belt.operations.creation.Finish;
 import belt.operations.creation.FirstBoot;
 import belt.operations.creation.Stage;
 import belt.operations.creation.StageLog;
 import belt.provider.Machine;
+import belt.provider.Site;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,6 +42,7 @@ public final class JoinFinish implements Finish, AutoCloseable {
     private final JoinRole role;
     private final Apis apis;
     private @Nullable TicketBook tickets;
+    private List<NodeSummary> lastSeen = List.of();
 
     public JoinFinish(ClusterContext clusterContext, Progress progress, JoinRole role) {
         this.clusterContext = clusterContext;
@@ -126,7 +130,16 @@ public final class JoinFinish implements Finish, AutoCloseable {
                 break;
             }
             if (!clusterContext.invocation().environment().clock().instant().isBefore(deadline)) {
-                left.values().forEach(machine -> outcomes.add(late(machine, log)));
+                ClusterSites sites = ClusterSites.of(clusterContext.cluster());
+                List<ManagerPlace> managers = ManagerPlace.of(clusterContext.cluster(), lastSeen);
+                left.values()
+                        .forEach(machine ->
+                                outcomes.add(
+                                        late(
+                                                machine,
+                                                new SilentManagers(
+                                                        sites.network(machine).site(), managers),
+                                                log)));
                 return outcomes;
             }
             clusterContext
@@ -144,8 +157,9 @@ public final class JoinFinish implements Finish, AutoCloseable {
         Map<String, WaitingNode> waiting;
         try {
             ClusterClient client = manager();
+            lastSeen = client.nodes();
             nodes =
-                    client.nodes().stream()
+                    lastSeen.stream()
                             .collect(
                                     Collectors.toMap(
                                             NodeSummary::hostname, each -> each, (a, _) -> a));
@@ -177,7 +191,7 @@ public final class JoinFinish implements Finish, AutoCloseable {
         }
     }
 
-    private Outcome<Machine> late(Machine machine, StageLog log) {
+    private Outcome<Machine> late(Machine machine, SilentManagers managers, StageLog log) {
         var problem =
                 new BeltException.StillRunning(
                                 JoinProblem.NOT_JOINED,
@@ -187,6 +201,13 @@ public final class JoinFinish implements Finish, AutoCloseable {
                                         + " s")
                         .withRemedy(
                                 "belt ssh " + machine.name() + " -- cat /var/log/belt/join.log");
+        if (!managers.words().isEmpty()) {
+            problem.withDetail(
+                    "from site "
+                            + Site.shown(managers.site())
+                            + " it has to reach "
+                            + managers.words());
+        }
         log.failed(machine.name(), problem);
         progress.failed(machine.name(), String.valueOf(problem.getMessage()));
         return new Outcome.Failed<>(machine.name(), problem);

@@ -9,6 +9,18 @@ public enum JoinProblem implements ProblemCode {
             "Read what the machine did: belt ssh NODE -- cat /var/log/belt/join.log"),
     WAITS("join.waits-for-approval", "Let the node in with belt node accept NODE"),
     PINNED("join.pinned-service", "Change the service's constraint, or scale it to 0"),
+    OVERLAP(
+            "join.sites-overlap",
+            "Put the new machines into a VPC whose range no other site of the cluster has"),
+    NO_PUBLIC_ADDRESS(
+            "join.site-unreachable",
+            "Give the managers, and the nodes of all sites but one, a public address"),
+    TOO_OLD(
+            "join.managers-too-old",
+            "Run belt manager upgrade and belt node upgrade, then join again"),
+    NO_ANSWER(
+            "join.no-answer",
+            "Open the port to the new node: belt firewall apply at a cloud, else in the router"),
     NOT_TOGETHER("join.not-together", "Leave one of the two options out"),
     OTHER_ADDRESS(
             "join.other-address",

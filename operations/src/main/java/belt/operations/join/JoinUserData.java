@@ -7,22 +7,28 @@ import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
+import belt.operations.api.ManagerPlace;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.MachineLabels;
 import belt.operations.creation.UserDataParts;
 import belt.operations.node.NodeBundles;
 import belt.operations.node.NodeProvisioning;
+import belt.operations.node.WireGuardSetup;
 import belt.operations.ssh.ClusterSsh;
 import belt.provider.Capability;
+import belt.provider.CreateRequest;
 import belt.provider.Machine;
+import belt.provider.MachineProvider;
 import belt.provider.MachineSpec;
 import belt.provider.ProviderType;
+import belt.provider.Site;
 import belt.provision.BundleShelf;
 import belt.provision.JoinScript;
 import belt.provision.SysctlProfile;
 import belt.provision.ssh.SshClient;
 import belt.provision.step.NodeBundle;
 import belt.templates.NodeFileRenderer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,11 +46,13 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
 
     /// The operator's spec with the user data that makes machines join; it holds placeholders and no secret.
     ///
-    /// @param count how many machines are to come
-    /// @throws BeltException if the provider has no user data, no manager answers, or one cannot receive the bundles
-    ///     one
-    public MachineSpec of(MachineSpec spec, ProviderType type, int count)
+    /// @param options of the provider
+    /// @throws BeltException if the provider has no user data, no manager answers, or none can receive the bundles
+    /// @throws BeltException.InvalidInput if their sites cannot join this cluster
+    public MachineSpec of(
+            CreateRequest request, ProviderType type, Map<String, String> options, JoinRole role)
             throws InterruptedException {
+        MachineSpec spec = request.spec();
         if (!type.can(Capability.USER_DATA)) {
             throw Capability.USER_DATA
                     .missing(type)
@@ -54,22 +62,65 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
             ClusterClient manager = apis.manager().client();
             List<NodeBundle> bundles = bundles();
             List<NodeSummary> nodes = manager.nodes();
+            SiteSurvey survey = new SiteSurvey(clusterContext).withMembers(nodes);
+            List<Site> sites;
+            try (MachineProvider provider = clusterContext.open(type.name(), options, progress)) {
+                sites = survey.addPlanned(provider, request, role == JoinRole.MANAGER);
+            }
+            survey.require();
+            if (survey.becomesSeveral()) {
+                progress.note("installing WireGuard on the cluster's nodes");
+                new WireGuardSetup(clusterContext).run();
+            }
+            List<ManagerPlace> managers = ManagerPlace.of(clusterContext.cluster(), nodes);
+            List<JoinScript.Manager> inOneSite =
+                    manager.node().managers().stream().map(JoinScript.Manager::near).toList();
             shelve(nodes, bundles);
             boolean engine =
                     !MachineLabels.NO_ENGINE.equals(spec.labels().get(MachineLabels.ENGINE));
             var script =
                     new JoinScript(
                             clusterContext.cluster().name(),
-                            manager.node().managers(),
+                            places(
+                                    request,
+                                    sites,
+                                    site -> survey.several() ? from(site, managers) : inOneSite),
+                            survey.several(),
                             manager.rootPem(),
                             bundles,
                             engine,
                             NodeProvisioning.nodeLabels(spec.labels()),
-                            SysctlProfile.ofCluster(nodes.size() + count),
+                            SysctlProfile.ofCluster(nodes.size() + request.names().size()),
                             operatorScript(spec));
             String ours = script.text(new NodeFileRenderer());
             return spec.withUserData(together(ours, spec.userData()));
         }
+    }
+
+    private static List<JoinScript.Manager> from(String site, List<ManagerPlace> managers) {
+        return ManagerPlace.reachedFrom(site, managers).stream()
+                .map(each ->
+                        new JoinScript.Manager(each.socketFrom(site), each.socketFrom(each.site())))
+                .toList();
+    }
+
+    /// @param sites one for each region of the request; none for the default site
+    /// @param managers their addresses for a site
+    static List<JoinScript.Place> places(
+            CreateRequest request,
+            List<Site> sites,
+            Function<String, List<JoinScript.Manager>> managers) {
+        if (sites.isEmpty()) {
+            return List.of(
+                    new JoinScript.Place("", new Site("", List.of(), true), managers.apply("")));
+        }
+        List<String> regions = request.regions().stream().distinct().toList();
+        var places = new ArrayList<JoinScript.Place>();
+        for (Site site : sites) {
+            String region = places.size() < regions.size() ? regions.get(places.size()) : "";
+            places.add(new JoinScript.Place(region, site, managers.apply(site.name())));
+        }
+        return places;
     }
 
     /// The operator's script is embedded in belt's; anything else, such as `#cloud-config`, is a part of its own.

@@ -12,9 +12,11 @@ import belt.core.Secret;
 import belt.operations.Progress;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
+import belt.operations.api.ManagerPlace;
 import belt.operations.api.SwarmProblem;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.machine.ManagerRules;
+import belt.operations.node.WireGuardSetup;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,7 +86,17 @@ public final class Joiner {
             Consumer<Outcome<String>> arrived)
             throws InterruptedException {
         try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            Invitation invitation = invitation(apis.of(manager), asManager);
+            List<NodeSummary> nodes = apis.of(manager).nodes();
+            SiteSurvey sites =
+                    new SiteSurvey(clusterContext)
+                            .withMembers(nodes)
+                            .withMachines(machines, asManager);
+            sites.require();
+            if (sites.becomesSeveral()) {
+                new WireGuardSetup(clusterContext).run();
+            }
+            Invitation invitation =
+                    invitation(clusterContext, apis.of(manager), nodes, sites, asManager);
             if (asManager) {
                 new ManagerRules(clusterContext).add(machines);
             }
@@ -96,7 +108,11 @@ public final class Joiner {
                                 () -> {
                                     // thousands of open connections would take belt's memory
                                     try (ClusterClient client = apis.of(machine)) {
-                                        return join(apis.changes(client), machine, invitation);
+                                        return join(
+                                                clusterContext,
+                                                apis.changes(client),
+                                                machine,
+                                                invitation);
                                     }
                                 }));
             }
@@ -105,11 +121,28 @@ public final class Joiner {
         }
     }
 
+    /// @param managers their addresses within one site, as the inviting manager knows them
     /// @param members ids of the nodes that are in the cluster already
     private record Invitation(
-            List<String> managers, Secret token, boolean asManager, Set<String> members) {}
+            List<String> managers,
+            List<ManagerPlace> places,
+            SiteSurvey sites,
+            Secret token,
+            boolean asManager,
+            Set<String> members) {
+        List<String> managersFor(Machine machine) {
+            return sites.several()
+                    ? ManagerPlace.addressesFrom(sites.siteOf(machine), places)
+                    : managers;
+        }
+    }
 
-    private static Invitation invitation(ClusterClient manager, boolean asManager) {
+    private static Invitation invitation(
+            ClusterContext clusterContext,
+            ClusterClient manager,
+            List<NodeSummary> nodes,
+            SiteSurvey sites,
+            boolean asManager) {
         SwarmTokens tokens = manager.tokens();
         NodeInfo node = manager.node();
         var managers = new ArrayList<String>();
@@ -117,10 +150,14 @@ public final class Joiner {
                 .filter(address -> address.startsWith(node.address() + ":"))
                 .forEach(managers::add);
         node.managers().stream().filter(each -> !managers.contains(each)).forEach(managers::add);
-        Set<String> members =
-                manager.nodes().stream().map(NodeSummary::id).collect(Collectors.toSet());
+        Set<String> members = nodes.stream().map(NodeSummary::id).collect(Collectors.toSet());
         return new Invitation(
-                managers, asManager ? tokens.manager() : tokens.worker(), asManager, members);
+                managers,
+                ManagerPlace.of(clusterContext.cluster(), nodes),
+                sites,
+                asManager ? tokens.manager() : tokens.worker(),
+                asManager,
+                members);
     }
 
     /// A node that was removed while it was off, or by force, does not know it and looks like a stranger.
@@ -138,7 +175,8 @@ public final class Joiner {
     private static final Duration JOINING = Duration.ofMinutes(3);
     private static final Duration LOOK = Duration.ofMillis(500);
 
-    private static String join(ApiChanges api, Machine machine, Invitation invitation)
+    private static String join(
+            ClusterContext clusterContext, ApiChanges api, Machine machine, Invitation invitation)
             throws InterruptedException {
         NodeInfo before = api.client().node();
         if (before.member()) {
@@ -152,7 +190,7 @@ public final class Joiner {
             return "This node is already part of this swarm as a " + before.role() + "." + hint;
         }
         try {
-            api.join(invitation.managers(), invitation.token(), "");
+            api.join(invitation.managersFor(machine), invitation.token(), "");
         } catch (BeltException e) {
             boolean joined =
                     String.valueOf(e.getMessage()).contains(GOES_ON)
@@ -161,7 +199,9 @@ public final class Joiner {
                                             LOOK,
                                             () -> api.client().node().state().equals("active"));
             if (!joined) {
-                throw e;
+                throw new SilentManagers(invitation.sites().siteOf(machine), invitation.places())
+                        .find(clusterContext, machine)
+                        .orElse(e);
             }
         }
         return "This node joined a swarm as a " + (invitation.asManager() ? "manager." : "worker.");

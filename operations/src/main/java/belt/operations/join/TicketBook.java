@@ -61,7 +61,10 @@ public final class TicketBook implements FirstBoot {
                 .putTicket(ticket.id(), role.word(), invocation.id(), invocation.names(), VALID);
         String text =
                 JoinScript.filled(
-                        invocation.spec().userData(), invocation.names(), ticket.text().reveal());
+                        invocation.spec().userData(),
+                        invocation.names(),
+                        invocation.spec().region(),
+                        ticket.text().reveal());
         return invocation.withSpec(invocation.spec().withUserData(text));
     }
 

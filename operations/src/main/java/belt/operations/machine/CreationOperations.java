@@ -187,14 +187,14 @@ public final class CreationOperations {
         return resumed;
     }
 
-    /// Lets the provider correct those machines of an order to which earlier creations could not log in.
+    /// Lets the provider correct those machines of an order on which earlier creations installed nothing.
     public static void amend(
             MachineOrder machineOrder, MachineProvider provider, List<Creation> earlier) {
         provider.amend(
                 machineOrder.request(),
                 earlier.stream()
                         .flatMap(creation -> creation.items().stream())
-                        .filter(item -> !item.stage().isAtLeast(Stage.SSH_READY))
+                        .filter(item -> !item.stage().isAtLeast(Stage.TUNED))
                         .map(Item::name)
                         .collect(Collectors.toSet()));
     }

@@ -12,6 +12,7 @@ import belt.operations.creation.Creation;
 import belt.operations.creation.OperatorRemoval;
 import belt.operations.creation.Stage;
 import belt.operations.ssh.ClusterSsh;
+import belt.operations.state.ClusterState;
 import belt.operations.state.Inventory;
 import belt.operations.state.Journal;
 import belt.operations.state.StateLock;
@@ -26,6 +27,7 @@ import belt.provider.MachineState;
 import belt.provider.ProviderProblem;
 import belt.provider.ProviderType;
 import belt.provider.Selection;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -105,6 +107,23 @@ public final class MachineOperations {
             made.endIfAllAre(Stage.ADDRESSED);
             remember(made.outcomes());
             return made.outcomes();
+        }
+    }
+
+    /// Gives own servers on which nothing was installed yet the options of a request.
+    public void amend(String provider, MachineRequest spec) throws InterruptedException {
+        ClusterState cluster = clusterContext.cluster();
+        Set<String> untouched =
+                spec.names().stream()
+                        .filter(name -> !Files.exists(cluster.serverCertificate(name)))
+                        .collect(Collectors.toSet());
+        try (MachineProvider open = clusterContext.open(provider, spec.options(), progress)) {
+            open.amend(request(provider, spec), untouched);
+            cluster.inventory()
+                    .put(
+                            open.list(Selection.cluster()).stream()
+                                    .filter(machine -> untouched.contains(machine.name()))
+                                    .toList());
         }
     }
 
@@ -417,6 +436,8 @@ public final class MachineOperations {
             }
         }
         if (changed && write) {
+            new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
+                    .follow(recorded, byName.values());
             clusterContext.cluster().inventory().save(byName.values());
         }
         return new Look(List.copyOf(byName.values()), vanished, reading.broken());

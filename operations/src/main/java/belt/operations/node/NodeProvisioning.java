@@ -5,9 +5,11 @@ import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
+import belt.operations.cluster.ClusterSites;
 import belt.operations.cluster.MachineLabels;
 import belt.operations.cluster.Nodes;
 import belt.operations.cluster.OperateProblem;
+import belt.operations.cluster.TranslatedServers;
 import belt.operations.creation.Stage;
 import belt.operations.creation.StageLog;
 import belt.operations.invocation.Risk;
@@ -15,11 +17,14 @@ import belt.operations.ssh.ClusterSsh;
 import belt.pki.OperatorCa;
 import belt.pki.Pem;
 import belt.provider.Machine;
+import belt.provider.net.IpAddress;
+import belt.provision.NodeAddresses;
 import belt.provision.NodePaths;
 import belt.provision.NodeProvisioner;
 import belt.provision.NodeSpec;
 import belt.provision.NodeStage;
 import belt.provision.SysctlProfile;
+import belt.provision.WantedNetwork;
 import belt.provision.facts.FactsReader;
 import belt.provision.facts.HostFacts;
 import belt.provision.step.BundleCarrier;
@@ -33,10 +38,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Turns machines into nodes: engine, certificates, bundle, kernel settings, beltd. Running it again does what is left.
 public final class NodeProvisioning {
@@ -106,9 +116,16 @@ public final class NodeProvisioning {
         OperatorCa ca = keys.operatorCa();
         var requests = new ArrayList<NodeProvisioner.NodeRequest>();
         int nodes = clusterContext.cluster().inventory().machines().size();
+        Function<Machine, WantedNetwork> networks = networks(machines);
         for (Machine machine : machines) {
+            WantedNetwork network = networks.apply(machine);
             NodeSpec spec =
-                    spec(machine, List.of(), nodes, facts -> renewal(machine, facts, keys, ca));
+                    spec(
+                            machine,
+                            network,
+                            List.of(),
+                            nodes,
+                            facts -> renewal(machine, network, facts, keys, ca));
             requests.add(new NodeProvisioner.NodeRequest(ClusterSsh.target(machine), spec));
         }
         return provisioner()
@@ -139,15 +156,18 @@ public final class NodeProvisioning {
         List<NodeSpec.ImageArchive> images = images(machines);
         int nodes =
                 Math.max(machines.size(), clusterContext.cluster().inventory().machines().size());
+        Function<Machine, WantedNetwork> networks = networks(machines);
         for (Machine machine : machines) {
+            WantedNetwork network = networks.apply(machine);
             specs.add(
                     new NodeProvisioner.NodeRequest(
                             ClusterSsh.target(machine),
                             spec(
                                     machine,
+                                    network,
                                     images,
                                     nodes,
-                                    facts -> certificate(machine, facts, keys, ca))));
+                                    facts -> certificate(machine, network, facts, keys, ca))));
         }
         var limits =
                 new NodeProvisioner.Limits(
@@ -157,21 +177,38 @@ public final class NodeProvisioning {
                         clusterContext.invocation().interrupts());
         var byName = new HashMap<String, Machine>();
         machines.forEach(machine -> byName.put(machine.name(), machine));
-        return provisioner()
-                .provision(
-                        new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
-                                .client(machines),
-                        specs,
-                        limits,
-                        listener(byName));
+        List<Outcome<NodeProvisioner.Provisioned>> outcomes =
+                provisioner()
+                        .provision(
+                                new ClusterSsh(
+                                                clusterContext.invocation(),
+                                                clusterContext.cluster())
+                                        .client(machines),
+                                specs,
+                                limits,
+                                listener(byName));
+        new ManagerNews(clusterContext).after(outcomes);
+        return outcomes;
+    }
+
+    private Function<Machine, WantedNetwork> networks(Collection<Machine> machines) {
+        ClusterSites sites = ClusterSites.of(clusterContext.cluster());
+        var names = new HashSet<>(sites.names());
+        machines.forEach(machine -> names.add(sites.network(machine).site()));
+        return machine ->
+                new WantedNetwork(
+                        ClusterSsh.target(machine).host(),
+                        sites.network(machine),
+                        names.size() > 1);
     }
 
     private synchronized void ended(
             Outcome<NodeProvisioner.Provisioned> outcome, Map<String, Machine> byName) {
         switch (outcome) {
             case Outcome.Done<NodeProvisioner.Provisioned>(var node, var done) -> {
-                Nodes.markProvisioned(
-                        clusterContext.cluster(), Objects.requireNonNull(byName.get(node)));
+                Machine machine = Objects.requireNonNull(byName.get(node));
+                Nodes.markProvisioned(clusterContext.cluster(), machine);
+                remember(machine, done.addresses());
                 progress.done(node, done.changed() ? "node is ready" : "nothing to do");
                 done.notes()
                         .forEach(note ->
@@ -181,6 +218,18 @@ public final class NodeProvisioning {
                 log.failed(node, problem);
                 progress.failed(node, String.valueOf(problem.getMessage()));
             }
+        }
+    }
+
+    private void remember(Machine machine, NodeAddresses addresses) {
+        new TranslatedServers(clusterContext.cluster())
+                .record(
+                        machine,
+                        Optional.of(addresses.cluster()).filter(_ -> addresses.translated()));
+        if (!addresses.site().isEmpty() && !Nodes.isExternal(machine)) {
+            ClusterSites.mark(
+                    clusterContext
+                            .cluster()); // a folder that belt adopt has made anew lacks the mark
         }
     }
 
@@ -234,6 +283,7 @@ public final class NodeProvisioning {
 
     private NodeSpec spec(
             Machine machine,
+            WantedNetwork network,
             List<NodeSpec.ImageArchive> images,
             int nodes,
             NodeSpec.TlsSource certificate) {
@@ -242,7 +292,7 @@ public final class NodeProvisioning {
         List<String> labels = nodeLabels(machine.labels());
         return new NodeSpec(
                 machine.name(),
-                machine.addresses().getFirst(),
+                network,
                 labels,
                 new NodeSpec.Software(
                         system.or(() -> Optional.ofNullable(systems.get(machine.name())))
@@ -262,8 +312,12 @@ public final class NodeProvisioning {
 
     /// As {@link #renewal}; the certificate that the machine has from then on is recorded.
     private Optional<NodeSpec.TlsMaterial> certificate(
-            Machine machine, HostFacts facts, ClusterKeys keys, OperatorCa ca) {
-        Optional<NodeSpec.TlsMaterial> made = renewal(machine, facts, keys, ca);
+            Machine machine,
+            WantedNetwork network,
+            HostFacts facts,
+            ClusterKeys keys,
+            OperatorCa ca) {
+        Optional<NodeSpec.TlsMaterial> made = renewal(machine, network, facts, keys, ca);
         made.map(NodeSpec.TlsMaterial::serverPem)
                 .or(() -> facts.content(NodePaths.TLS_SERVER))
                 .ifPresent(
@@ -273,7 +327,11 @@ public final class NodeProvisioning {
 
     /// A new server certificate, unless the present one is belt's, names the addresses, and is young.
     private Optional<NodeSpec.TlsMaterial> renewal(
-            Machine machine, HostFacts facts, ClusterKeys keys, OperatorCa ca) {
+            Machine machine,
+            WantedNetwork network,
+            HostFacts facts,
+            ClusterKeys keys,
+            OperatorCa ca) {
         boolean sameCa =
                 facts.content(NodePaths.TLS_CA)
                         .map(pem -> pem.strip().equals(ca.rootPem().strip()))
@@ -290,17 +348,18 @@ public final class NodeProvisioning {
                                     + ") is a node of another belt cluster")
                     .withDetail("nothing was changed on it; its tasks would end");
         }
+        Set<String> addresses = addresses(machine, network, facts);
         boolean good =
                 !freshCertificates
                         && sameCa
                         && facts.content(NodePaths.TLS_SERVER)
-                                .map(pem -> fits(pem, machine, keys))
+                                .map(pem -> fits(pem, addresses, keys))
                                 .orElse(false);
         if (good) {
             return Optional.empty();
         }
         var pair = OperatorCa.newKeyPair();
-        var names = new ArrayList<>(machine.addresses());
+        var names = new ArrayList<>(addresses);
         names.add("localhost");
         names.add("127.0.0.1");
         for (String name : machine.labels().getOrDefault(MachineLabels.TLS_SAN, "").split(",")) {
@@ -313,15 +372,29 @@ public final class NodeProvisioning {
                 new NodeSpec.TlsMaterial(ca.rootPem(), issued.pem(), Pem.of(pair.getPrivate())));
     }
 
-    private static boolean fits(String pem, Machine machine, ClusterKeys keys) {
+    /// Where the operator and other nodes reach a machine's API.
+    private static Set<String> addresses(Machine machine, WantedNetwork network, HostFacts facts) {
+        var all = new LinkedHashSet<>(machine.addresses());
+        NodeAddresses own = NodeAddresses.of(machine.name(), network, facts);
+        Stream.of(own.cluster(), own.publicAddress())
+                .filter(each -> IpAddress.find(each).isPresent())
+                .forEach(all::add);
+        return all;
+    }
+
+    private static boolean fits(String pem, Set<String> addresses, ClusterKeys keys) {
         try {
             X509Certificate certificate = Pem.certificates(pem).getFirst();
             var names = certificate.getSubjectAlternativeNames();
             return keys.fresh(certificate)
                     && names != null
-                    && machine.addresses().stream()
+                    && addresses.stream()
                             .allMatch(address ->
-                                    names.stream().anyMatch(name -> address.equals(name.get(1))));
+                                    names.stream()
+                                            .map(name -> String.valueOf(name.get(1)))
+                                            .anyMatch(name ->
+                                                    address.equals(name)
+                                                            || IpAddress.same(address, name)));
         } catch (BeltException | java.security.cert.CertificateParsingException e) {
             return false;
         }

@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.Nodes;
 import belt.operations.cluster.OperateProblem;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
@@ -55,6 +56,12 @@ public record ResizeRun(ClusterContext clusterContext, Progress progress) {
             down.forEach(machine -> progress.state(machine.name(), "starting"));
             List<Machine> started = keep(work.start(down), failed);
             started.forEach(machine -> done.computeIfPresent(machine.name(), (_, _) -> machine));
+            back.asNodes(
+                            started.stream()
+                                    .filter(machine -> !members.contains(machine.name()))
+                                    .filter(machine -> hasMoved(machine, down))
+                                    .toList())
+                    .forEach(failed::putIfAbsent);
             back.asMembers(
                             started.stream()
                                     .filter(machine -> members.contains(machine.name()))
@@ -74,6 +81,15 @@ public record ResizeRun(ClusterContext clusterContext, Progress progress) {
             }
         }
         return outcomes;
+    }
+
+    /// Whether a node has another address than before: its certificate must name it.
+    private boolean hasMoved(Machine machine, List<Machine> before) {
+        return Nodes.isNode(clusterContext.cluster(), machine)
+                && before.stream()
+                        .anyMatch(was ->
+                                was.name().equals(machine.name())
+                                        && !was.addresses().equals(machine.addresses()));
     }
 
     private List<Machine> change(

@@ -65,6 +65,11 @@ public final class Inventory {
         return reading.machines();
     }
 
+    /// Whether it has no line, which is known without parsing any.
+    public boolean isEmpty() {
+        return StateFiles.read(file).orElse("").isBlank();
+    }
+
     /// The other machines as an argument for a command; `PATTERN` if there are none yet.
     public String allBut(Machine machine) {
         List<String> others =

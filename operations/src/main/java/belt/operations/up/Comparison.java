@@ -43,6 +43,14 @@ public record Comparison(
         CurrentState currentState = compose.besides(all);
         Feasibility.check(file, currentState);
         CpuCheck.check(file, currentState, clusterContext);
+        boolean grows =
+                !currentState.nodes().isEmpty()
+                        && !currentState.nodes().keySet().containsAll(file.names());
+        FileSites.check(
+                file,
+                currentState,
+                grows ? apis.manager().client().nodes() : List.of(),
+                clusterContext);
         boolean whole = !UpPlanner.isOutOfSight(file, currentState);
         return new Comparison(
                 currentState,

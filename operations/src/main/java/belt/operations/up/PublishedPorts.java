@@ -2,12 +2,16 @@ package belt.operations.up;
 
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.TranslatedServers;
 import belt.operations.ssh.ClusterSsh;
+import belt.operations.ssh.PortTunnel;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Tests where a file's services answer.
 public final class PublishedPorts {
@@ -22,6 +26,7 @@ public final class PublishedPorts {
     /// @param port as it is published
     /// @param http whether it speaks HTTP
     /// @param places `10.77.1.1:8080` for each node that answers
+    /// @param inside nodes behind a router on which it answers, though not from here
     /// @param silent nodes that do not, each with the reason
     /// @param nodes how many there are; more than are asked in a large cluster
     public record Answers(
@@ -29,10 +34,12 @@ public final class PublishedPorts {
             int port,
             boolean http,
             List<String> places,
+            List<String> inside,
             List<String> silent,
             int nodes) {
         public Answers {
             places = List.copyOf(places);
+            inside = List.copyOf(inside);
             silent = List.copyOf(silent);
         }
     }
@@ -41,47 +48,68 @@ public final class PublishedPorts {
     ///
     /// @param published TCP ports by their service
     /// @param machines the nodes, the one first whose address is to be shown
-    public static List<Answers> ask(Map<String, List<Integer>> published, List<Machine> machines)
+    public static List<Answers> ask(
+            ClusterContext clusterContext,
+            Map<String, List<Integer>> published,
+            List<Machine> machines)
             throws InterruptedException {
         var answers = new ArrayList<Answers>();
         for (Map.Entry<String, List<Integer>> service : published.entrySet()) {
             for (int port : service.getValue()) {
-                answers.add(ask(service.getKey(), port, machines));
+                answers.add(ask(clusterContext, service.getKey(), port, machines));
             }
         }
         return answers;
     }
 
-    private static Answers ask(String service, int port, List<Machine> machines)
+    /// @param inside whether the node was asked through SSH
+    private record Result(PortProbe.Answer answer, boolean inside) {}
+
+    private static Answers ask(
+            ClusterContext clusterContext, String service, int port, List<Machine> machines)
             throws InterruptedException {
         List<Machine> asked = machines.subList(0, Math.min(MAX_NODES, machines.size()));
-        var jobs = new ArrayList<Fanout.Job<PortProbe.Answer>>();
-        for (Machine machine : asked) {
-            var probe = new PortProbe(ClusterSsh.target(machine).host(), port);
-            jobs.add(new Fanout.Job<>(machine.name(), () -> probe.await(TIMEOUT)));
-        }
+        List<Fanout.Job<Result>> jobs =
+                asked.stream()
+                        .map(machine ->
+                                new Fanout.Job<>(
+                                        machine.name(), () -> probe(clusterContext, machine, port)))
+                        .toList();
         boolean http = false;
         var places = new ArrayList<String>();
+        var inside = new ArrayList<String>();
         var silent = new ArrayList<String>();
-        List<Outcome<PortProbe.Answer>> outcomes = new Fanout(MAX_NODES).run(jobs);
+        List<Outcome<Result>> outcomes = new Fanout(MAX_NODES).run(jobs);
         for (int i = 0; i < outcomes.size(); i++) {
-            if (outcomes.get(i) instanceof Outcome.Done<PortProbe.Answer>(_, var answer)
-                    && answer.answers()) {
-                http = places.isEmpty() ? answer.http() : http;
-                places.add(new PortProbe(ClusterSsh.target(asked.get(i)).host(), port).place());
-            } else {
-                silent.add(problem(outcomes.get(i)));
+            switch (outcomes.get(i)) {
+                case Outcome.Failed<Result>(var node, var problem) ->
+                        silent.add(node + ": " + problem.getMessage());
+                case Outcome.Done<Result>(var node, var result) when !result.answer().answers() ->
+                        silent.add(node + ": " + result.answer().problem());
+                case Outcome.Done<Result>(var node, var result) when result.inside() ->
+                        inside.add(node);
+                case Outcome.Done<Result>(_, var result) -> {
+                    http = places.isEmpty() ? result.answer().http() : http;
+                    places.add(new PortProbe(ClusterSsh.target(asked.get(i)).host(), port).place());
+                }
             }
         }
-        return new Answers(service, port, http, places, silent, machines.size());
+        return new Answers(service, port, http, places, inside, silent, machines.size());
     }
 
-    private static String problem(Outcome<PortProbe.Answer> outcome) {
-        return switch (outcome) {
-            case Outcome.Done<PortProbe.Answer>(var node, var answer) ->
-                    node + ": " + answer.problem();
-            case Outcome.Failed<PortProbe.Answer>(var node, var problem) ->
-                    node + ": " + problem.getMessage();
-        };
+    /// A router in front of a server may pass nothing but its SSH port.
+    private static Result probe(ClusterContext clusterContext, Machine machine, int port)
+            throws InterruptedException {
+        var direct = new PortProbe(ClusterSsh.target(machine).host(), port);
+        Optional<String> own = new TranslatedServers(clusterContext.cluster()).find(machine);
+        if (own.isEmpty()) {
+            return new Result(direct.await(TIMEOUT), false);
+        }
+        var ssh = new ClusterSsh(clusterContext.invocation(), clusterContext.cluster());
+        try (PortTunnel tunnel = PortTunnel.open(ssh, machine, own.get(), port)) {
+            PortProbe.Answer there = new PortProbe(PortTunnel.HOST, tunnel.port()).await(TIMEOUT);
+            PortProbe.Answer here = direct.await(Duration.ZERO);
+            return here.answers() ? new Result(here, false) : new Result(there, true);
+        }
     }
 }

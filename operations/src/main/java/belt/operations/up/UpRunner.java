@@ -3,6 +3,7 @@ package belt.operations.up;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.MachineLabels;
+import belt.operations.cluster.Nodes;
 import belt.operations.file.ClusterFile;
 import belt.operations.machine.Cost;
 import belt.operations.machine.MachineOperations;
@@ -47,6 +48,11 @@ public final class UpRunner {
         for (UpStep step : steps) {
             switch (step) {
                 case UpStep.Provision(var group, var names) -> {
+                    if (Nodes.isExternal(
+                            group.provider())) { // the file may correct what was refused
+                        new MachineOperations(clusterContext, progress)
+                                .amend(group.provider(), spec(group, names));
+                    }
                     provision.addAll(names);
                     group.system()
                             .ifPresent(system -> names.forEach(name -> systems.put(name, system)));
@@ -157,8 +163,14 @@ public final class UpRunner {
             labels.put(MachineLabels.ENGINE, MachineLabels.NO_ENGINE);
         }
         group.system().ifPresent(system -> labels.put(MachineLabels.SYSTEM, system.text()));
+        // the lists of addresses of own servers go by the place in the whole group
         return new MachineOperations.MachineRequest(
-                names, group.size(), group.region(), group.image(), labels, group.options());
+                Nodes.isExternal(group.provider()) ? group.names() : names,
+                group.size(),
+                group.region(),
+                group.image(),
+                labels,
+                group.options());
     }
 
     private void forget() throws InterruptedException {

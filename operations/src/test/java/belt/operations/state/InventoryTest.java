@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.provider.Machine;
+import belt.provider.MachineNetwork;
 import belt.provider.MachineSize;
 import belt.provider.MachineState;
 import java.io.IOException;
@@ -39,6 +40,7 @@ class InventoryTest {
                 .labels(Map.of("zone", "ä1"))
                 .createdAt(Instant.parse("2026-05-04T10:00:00Z"))
                 .batch("k3x9")
+                .network(new MachineNetwork("aws/eu-west-1", "172.31.0.9", "203.0.113.9"))
                 .pricePerHour(new BigDecimal("0.00744"))
                 .build();
     }
@@ -177,5 +179,19 @@ class InventoryTest {
                                 .require(List.of("with \"quotes\"", "b", "a", "turned", "a")))
                 .extracting(Machine::name)
                 .containsExactly("with \"quotes\"", "b", "a", "turned", "a");
+    }
+
+    @Test
+    void readsALineFromBeforeThereWereSites() throws IOException {
+        Files.writeString(
+                file(),
+                """
+                {"format":1,"name":"a","id":"7","provider":"digitalocean","cluster":"demo","region":"ams3","size":"s-1vcpu-1gb",\
+                "memoryBytes":1073741824,"cpus":1,"image":"debian-12-x64","addresses":["203.0.113.9","10.110.0.2"],"sshUser":"root",\
+                "sshPort":22,"state":"active","hostKeys":[],"labels":{},"createdAt":"2026-05-04T10:00:00Z"}
+                """);
+        Machine read = new Inventory(file(), Access.READ_WRITE).require("a");
+        assertThat(read.addresses()).containsExactly("203.0.113.9", "10.110.0.2");
+        assertThat(read.network()).isEqualTo(MachineNetwork.UNKNOWN);
     }
 }

@@ -53,13 +53,13 @@ public interface MachineProvider extends AutoCloseable {
     /// @throws BeltException.InvalidInput for a size, region, image, name or option that does not exist
     CreatePlan plan(CreateRequest request) throws InterruptedException;
 
-    /// The sites that the machines of a request would be in, without changing anything; empty if they are not known
-    /// beforehand.
+    /// The sites that the machines of a request would be in, without changing anything: at a cloud one for each
+    /// region, in their order. Empty if they are not known beforehand.
     default List<Site> sites(CreateRequest request) throws InterruptedException {
         return List.of();
     }
 
-    /// Applies the present options to machines of a request that exist, but to which belt has never logged in. For a
+    /// Applies the present options to machines of a request that exist, but on which belt has installed nothing. For a
     /// provider whose machines are only records of what the operator said: a repeated create corrects a mistake.
     default void amend(CreateRequest request, Set<String> names) {}
 

@@ -56,7 +56,20 @@ final class FactsParser {
                         p.text("applied"),
                         p.yes("login-in-group")),
                 p.files(),
-                p.pairs("sysctl"));
+                p.pairs("sysctl"),
+                p.network());
+    }
+
+    private HostFacts.Network network() {
+        return new HostFacts.Network(
+                many.getOrDefault("address", List.of()).stream()
+                        .map(line -> line.split(" ", 2))
+                        .filter(words -> words.length == 2)
+                        .map(words -> new HostFacts.Address(words[0], words[1]))
+                        .toList(),
+                text("default-route"),
+                yes("wg"),
+                yes("wg-link"));
     }
 
     private HostFacts.OperatingSystem system(Instant now) {

@@ -1,6 +1,7 @@
 package belt.provision.facts;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,13 +14,15 @@ import java.util.Optional;
 /// @param beltd its beltd
 /// @param files the requested files, by path; absent paths do not exist
 /// @param kernel requested sysctl values; absent keys do not exist there, for example in a namespace
+/// @param network its addresses, and what it has of WireGuard
 public record HostFacts(
         OperatingSystem system,
         Resources resources,
         Engine engine,
         Beltd beltd,
         Map<String, FileFact> files,
-        Map<String, String> kernel) {
+        Map<String, String> kernel,
+        Network network) {
     public HostFacts {
         files = Map.copyOf(files);
         kernel = Map.copyOf(kernel);
@@ -102,6 +105,24 @@ public record HostFacts(
                     + (packageManager.isEmpty() ? "none" : packageManager);
         }
     }
+
+    /// @param addresses those that other machines may reach, in the kernel's order; none if it lacks the program `ip`
+    /// @param defaultRoute the interface of its default route; empty if it has none
+    /// @param wireGuardTools whether it has the program `wg`
+    /// @param wireGuardLinks whether its kernel or `wireguard-go` can make a WireGuard link
+    public record Network(
+            List<Address> addresses,
+            String defaultRoute,
+            boolean wireGuardTools,
+            boolean wireGuardLinks) {
+        public Network {
+            addresses = List.copyOf(addresses);
+        }
+    }
+
+    /// @param device its interface
+    /// @param number without a prefix length
+    public record Address(String device, String number) {}
 
     /// What starts daemons at boot.
     public enum Services {

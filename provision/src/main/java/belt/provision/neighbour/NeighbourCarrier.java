@@ -44,6 +44,7 @@ public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
     private final int together;
     private final int ownCopies;
     private final Map<String, Neighbours> byDigest = new ConcurrentHashMap<>();
+    private final Map<String, String> addresses = new ConcurrentHashMap<>();
     private final Queue<Station> stations = new ConcurrentLinkedQueue<>();
     private final AtomicInteger passedOn = new AtomicInteger();
 
@@ -99,6 +100,11 @@ public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
         if (neighbours.wantsAnother()) {
             passOn(session, bundle, neighbours);
         }
+    }
+
+    /// Says where the others reach a machine, if not where the operator does.
+    void locate(String machine, String address) {
+        addresses.put(machine, address);
     }
 
     /// How many machines have got a bundle from another machine.
@@ -158,7 +164,9 @@ public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
     private void passOn(SshSession session, NodeBundle bundle, Neighbours neighbours)
             throws InterruptedException {
         try {
-            stations.add(Station.open(client, session, bundle, neighbours));
+            String address =
+                    addresses.getOrDefault(session.target().node(), session.target().host());
+            stations.add(Station.open(client, session, address, bundle, neighbours));
         } catch (BeltException e) {
             neighbours.withdraw();
             LOG.info("{} passes no bundle on: {}", session.target().node(), e.getMessage());

@@ -33,10 +33,10 @@ final class Station implements AutoCloseable {
     private boolean listening;
     private boolean over;
 
-    private Station(Neighbours neighbours, SshSession session, NodeBundle bundle) {
+    private Station(Neighbours neighbours, SshSession session, String address, NodeBundle bundle) {
         this.neighbours = neighbours;
         this.session = session;
-        this.neighbour = new Neighbour(session.target().host(), RandomId.next() + RandomId.next());
+        this.neighbour = new Neighbour(address, RandomId.next() + RandomId.next());
         var lines = new LineTail(3, this::hear);
         this.process =
                 session.start(
@@ -50,15 +50,20 @@ final class Station implements AutoCloseable {
 
     /// Starts to pass on the archive that a machine has just received.
     ///
+    /// @param address where the other machines reach it
     /// @param neighbours learns of it when it is ready, and when it is over
     /// @throws BeltException if the machine cannot do that
     static Station open(
-            SshClient client, SshSession receiver, NodeBundle bundle, Neighbours neighbours)
+            SshClient client,
+            SshSession receiver,
+            String address,
+            NodeBundle bundle,
+            Neighbours neighbours)
             throws InterruptedException {
         SshSession own = client.connect(receiver.target());
         try {
             own.requireRoot();
-            var station = new Station(neighbours, own, bundle);
+            var station = new Station(neighbours, own, address, bundle);
             station.awaitOpen();
             return station;
         } catch (BeltException | InterruptedException e) {

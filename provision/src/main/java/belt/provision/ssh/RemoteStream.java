@@ -3,12 +3,13 @@ package belt.provision.ssh;
 import belt.core.BeltException;
 import belt.provision.ssh.connect.SshProblem;
 import com.jcraft.jsch.ChannelDirectStreamLocal;
+import com.jcraft.jsch.ChannelDirectTCPIP;
 import com.jcraft.jsch.JSchException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/// A connection to a Unix socket on a machine. Closing only the output signals the end of the stream to the peer, while
+/// A connection to a Unix socket or a TCP port on a machine. Closing only the output signals the end of the stream to the peer, while
 /// its response can still be read: Docker's attach needs that.
 ///
 /// @param input bytes from the peer; a reader that stops reading for long blocks the whole session once a megabyte
@@ -30,29 +31,49 @@ public record RemoteStream(InputStream input, OutputStream output, Closer channe
             var direct =
                     (ChannelDirectStreamLocal)
                             session.jsch().openChannel("direct-streamlocal@openssh.com");
-            var inbox = new ByteInbox(WAITING_BYTES);
             direct.setSocketPath(path);
-            direct.setOutputStream(inbox.sink());
-            OutputStream out = direct.getOutputStream();
-            direct.connect(SshSession.CHANNEL_MILLIS);
-            InputStream in = inbox.source();
-            return new RemoteStream(in, out, () -> closeAll(in, direct));
+            return connect(direct);
         } catch (JSchException | IOException e) {
-            if (!session.isConnected()) {
-                throw session.lost("cannot open " + path, e);
-            }
-            throw new BeltException.Unreachable(
-                    SshProblem.SOCKET_REFUSED,
-                    session.target().node()
-                            + ": cannot connect to "
-                            + path
-                            + " as "
-                            + session.target().user(),
-                    e);
+            throw refused(session, path, e);
         }
     }
 
-    private static void closeAll(InputStream in, ChannelDirectStreamLocal direct) {
+    static RemoteStream open(SshSession session, String host, int port) {
+        try {
+            var direct = (ChannelDirectTCPIP) session.jsch().openChannel("direct-tcpip");
+            direct.setHost(host);
+            direct.setPort(port);
+            return connect(direct);
+        } catch (JSchException | IOException e) {
+            throw refused(session, host + ":" + port, e);
+        }
+    }
+
+    private static RemoteStream connect(ChannelDirectTCPIP direct)
+            throws JSchException, IOException {
+        var inbox = new ByteInbox(WAITING_BYTES);
+        direct.setOutputStream(inbox.sink());
+        OutputStream out = direct.getOutputStream();
+        direct.connect(SshSession.CHANNEL_MILLIS);
+        InputStream in = inbox.source();
+        return new RemoteStream(in, out, () -> closeAll(in, direct));
+    }
+
+    private static BeltException refused(SshSession session, String what, Exception cause) {
+        if (!session.isConnected()) {
+            return session.lost("cannot open " + what, cause);
+        }
+        return new BeltException.Unreachable(
+                SshProblem.SOCKET_REFUSED,
+                session.target().node()
+                        + ": cannot connect to "
+                        + what
+                        + " as "
+                        + session.target().user(),
+                cause);
+    }
+
+    private static void closeAll(InputStream in, ChannelDirectTCPIP direct) {
         try {
             in.close();
         } catch (IOException e) {

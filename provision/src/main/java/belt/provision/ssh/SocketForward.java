@@ -14,9 +14,10 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A local listening socket that forwards connections to a Unix socket on a machine. Works on its own virtual threads
+/// A local listening socket that forwards connections to a Unix socket or a TCP port on a machine. Works on its own virtual threads
 /// until it is closed.
 public final class SocketForward implements AutoCloseable {
     private static final int PIECE = 32 * 1024;
@@ -24,13 +25,19 @@ public final class SocketForward implements AutoCloseable {
     private final SshSession session;
     private final ServerSocketChannel server;
     private final String remote;
+    private final Supplier<RemoteStream> opener;
     private final @Nullable Path file;
 
     private SocketForward(
-            SshSession session, ServerSocketChannel server, String remote, @Nullable Path file) {
+            SshSession session,
+            ServerSocketChannel server,
+            String remote,
+            Supplier<RemoteStream> opener,
+            @Nullable Path file) {
         this.session = session;
         this.server = server;
         this.remote = remote;
+        this.opener = opener;
         this.file = file;
     }
 
@@ -44,17 +51,20 @@ public final class SocketForward implements AutoCloseable {
                 server.close();
                 throw e;
             }
-            return new SocketForward(session, server, remote, local).start();
+            return new SocketForward(
+                            session, server, remote, () -> session.openSocket(remote), local)
+                    .start();
         } catch (IOException e) {
             throw failed(local.toString(), e);
         }
     }
 
-    static SocketForward loopback(SshSession session, String remote) {
+    static SocketForward loopback(
+            SshSession session, String remote, Supplier<RemoteStream> opener) {
         try {
             var server = ServerSocketChannel.open(StandardProtocolFamily.INET);
             server.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
-            return new SocketForward(session, server, remote, null).start();
+            return new SocketForward(session, server, remote, opener, null).start();
         } catch (IOException e) {
             throw failed("127.0.0.1", e);
         }
@@ -107,7 +117,7 @@ public final class SocketForward implements AutoCloseable {
 
     private void serve(SocketChannel client) {
         try (client;
-                RemoteStream stream = session.openSocket(remote)) {
+                RemoteStream stream = opener.get()) {
             Thread up = Thread.ofVirtual().name("forwarded-up").start(() -> up(client, stream));
             down(client, stream);
             up.join();

@@ -236,7 +236,16 @@ public final class SshSession implements AutoCloseable {
     /// Listens on a free port of 127.0.0.1 and forwards every connection to a Unix socket on the machine. Every local
     /// user can connect to it: prefer {@link #forward(Path, String)}.
     public SocketForward forwardLoopback(String remote) {
-        return SocketForward.loopback(this, remote);
+        return SocketForward.loopback(this, remote, () -> openSocket(remote));
+    }
+
+    /// Listens on a free port of 127.0.0.1 and forwards every connection to a TCP port that the machine reaches. Every local
+    /// user can connect to it.
+    public SocketForward forwardLoopback(String host, int port) {
+        return SocketForward.loopback(
+                this,
+                host + ":" + port,
+                () -> JschExecutor.call(() -> RemoteStream.open(this, host, port)));
     }
 
     /// Closes all channels of this connection, the connection itself, and that to its jump host if no other target uses it.

@@ -73,4 +73,8 @@ for k in $SYSCTLS; do
     p=/proc/sys/$(echo "$k" | tr . /)
     [ -r "$p" ] && say sysctl "$k $(tr '\t' ' ' <"$p" 2>/dev/null)"
 done
+ip -o addr show 2>/dev/null | awk '/ scope global/ {sub("/.*", "", $4); print "address\t" $2 " " $4}'
+say default-route "$({ ip -4 route show; ip -6 route show; } 2>/dev/null | sed -n 's/^default.* dev \([^ ]*\).*/\1/p' | head -n 1)"
+say wg "$(yes command -v wg)"
+say wg-link "$({ test -d /sys/module/wireguard || command -v wireguard-go || modprobe -n wireguard; } >/dev/null 2>&1 && echo yes)"
 say time "$(date +%s)"

@@ -8,8 +8,11 @@ import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.core.json.Json;
 import belt.operations.api.Endpoint;
+import belt.operations.cluster.ClusterSites;
 import belt.operations.state.ClusterState;
 import belt.provider.Machine;
+import belt.provider.MachineNetwork;
+import belt.provider.Site;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -77,6 +80,10 @@ final class Inspect implements Command {
         own.put("CPUs", machine.cpus());
         own.put("CreatedAt", machine.createdAt().toString());
         own.put("Labels", machine.labels());
+        MachineNetwork network = ClusterSites.of(cluster).network(machine);
+        own.put("Site", Site.shown(network.site()));
+        own.put("ClusterAddress", network.clusterAddress());
+        own.put("PublicAddress", network.publicAddress());
         record.put("Belt", own);
         return record;
     }

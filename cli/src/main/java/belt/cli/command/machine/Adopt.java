@@ -133,7 +133,8 @@ final class Adopt implements Command {
                             .takeSshKey(call.io().directory().resolve(file)));
             clusterContext.cluster().inventory().setDamagedAside();
             clusterContext.cluster().inventory().put(fresh.values());
-            call.out().list(MachineTable.view(), List.copyOf(fresh.values()));
+            call.out()
+                    .list(MachineTable.view(clusterContext.cluster()), List.copyOf(fresh.values()));
             new ClusterSsh(call.invocation(), clusterContext.cluster()).pin(fresh.values());
             sayWhatLacks(call, clusterContext.cluster());
             return true;

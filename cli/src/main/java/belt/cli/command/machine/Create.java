@@ -131,7 +131,7 @@ final class Create implements Command {
                 clusterContext.cluster().inventory().machines().stream()
                         .filter(machine -> names.contains(machine.name()))
                         .toList();
-        call.out().list(MachineTable.view(), made);
+        call.out().list(MachineTable.view(clusterContext.cluster()), made);
         call.out().next(next(call, clusterContext, names));
         return Exit.DONE;
     }
@@ -295,7 +295,12 @@ final class Create implements Command {
             asked = asked.withUserData(clusterContext.userData(type, machineOrder.options()));
         }
         MachineSpec spec =
-                new JoinUserData(clusterContext, progress).of(asked, type, request.names().size());
+                new JoinUserData(clusterContext, progress)
+                        .of(
+                                request.withSpec(asked),
+                                type,
+                                machineOrder.options(),
+                                call.find(join).orElseThrow());
         return new MachineOrder(
                 machineOrder.provider(),
                 new CreateRequest(request.names(), spec, request.regions()),

@@ -56,7 +56,7 @@ final class Ls implements Command {
         if (!call.out().structured() && call.arguments().isEmpty()) {
             broken.forEach(line -> rows.add(unreadable(clusterContext, line)));
         }
-        call.out().list(MachineTable.view(machinesInProgress), rows);
+        call.out().list(MachineTable.view(clusterContext.cluster(), machinesInProgress), rows);
         if (!broken.isEmpty()) {
             call.out()
                     .warn(

@@ -2,10 +2,14 @@ package belt.cli.command.machine;
 
 import belt.cli.output.View;
 import belt.cli.term.Tint;
+import belt.operations.cluster.ClusterSites;
 import belt.operations.creation.Item;
 import belt.operations.join.MachinesInProgress;
 import belt.operations.machine.MachineOperations;
+import belt.operations.state.ClusterState;
 import belt.provider.Machine;
+import belt.provider.MachineNetwork;
+import belt.provider.Site;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,12 +19,13 @@ import org.jspecify.annotations.Nullable;
 final class MachineTable {
     private MachineTable() {}
 
-    static View<Machine> view() {
-        return view(MachinesInProgress.NOTHING);
+    static View<Machine> view(ClusterState cluster) {
+        return view(cluster, MachinesInProgress.NOTHING);
     }
 
     /// @param machinesInProgress machines that are not ready yet
-    static View<Machine> view(MachinesInProgress machinesInProgress) {
+    static View<Machine> view(ClusterState cluster, MachinesInProgress machinesInProgress) {
+        ClusterSites sites = ClusterSites.of(cluster);
         return View.<Machine>of("machine", Machine::name)
                 .column("NAME", Machine::name)
                 .column("IPv4", MachineTable::address)
@@ -39,7 +44,10 @@ final class MachineTable {
                 .wide("ID", Machine::id)
                 .wide("ACCOUNT", machine -> machine.ssh().user())
                 .wide("PORT", machine -> Integer.toString(machine.ssh().port()))
-                .data(machine -> data(machine, machinesInProgress.find(machine)));
+                .wide("SITE", machine -> Site.shown(sites.network(machine).site()))
+                .wide("CLUSTER ADDRESS", machine -> sites.network(machine).clusterAddress())
+                .data(machine ->
+                        data(machine, sites.network(machine), machinesInProgress.find(machine)));
     }
 
     /// By which it is reached; empty while it has none.
@@ -66,7 +74,8 @@ final class MachineTable {
         };
     }
 
-    private static Map<String, Object> data(Machine machine, @Nullable Item item) {
+    private static Map<String, Object> data(
+            Machine machine, MachineNetwork network, @Nullable Item item) {
         var data = new LinkedHashMap<String, Object>();
         data.put("name", machine.name());
         data.put("id", machine.id());
@@ -79,6 +88,12 @@ final class MachineTable {
         data.put("image", machine.image());
         data.put("ipv4", address(machine));
         data.put("addresses", machine.addresses());
+
+        if (!network.equals(MachineNetwork.UNKNOWN)) {
+            data.put("site", Site.shown(network.site()));
+            data.put("clusterAddress", network.clusterAddress());
+            data.put("publicAddress", network.publicAddress());
+        }
         data.put("ssh", Map.of("user", machine.ssh().user(), "port", machine.ssh().port()));
         data.put("state", MachineOperations.word(machine.state()));
         String why = machine.stateReason();

@@ -126,7 +126,7 @@ final class Resume implements Command {
             new AfterCreation(call.invocation(), clusterContext, progress)
                     .go(made, AfterCreation.Policy.KEEP, finish);
             List<Machine> machines = OutcomeSummary.values(made.outcomes());
-            call.out().list(MachineTable.view(), machines);
+            call.out().list(MachineTable.view(clusterContext.cluster()), machines);
         }
     }
 

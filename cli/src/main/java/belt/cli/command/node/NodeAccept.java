@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// `belt node accept`: accepts machines that came with a manager's ticket. Shows their identity first: the source
 /// address has to be the address that the provider reports for that machine.
@@ -36,8 +37,14 @@ final class NodeAccept implements Command {
     private record Candidate(WaitingNode node, Optional<Machine> machine) {
         boolean known() {
             return machine.filter(each ->
-                            each.addresses().contains(node.from())
-                                    || each.addresses().contains(node.address()))
+                            Stream.concat(
+                                            each.addresses().stream(),
+                                            Stream.of(
+                                                    each.network().clusterAddress(),
+                                                    each.network().publicAddress()))
+                                    .filter(own -> !own.isEmpty())
+                                    .anyMatch(own ->
+                                            own.equals(node.from()) || own.equals(node.address())))
                     .isPresent();
         }
 

@@ -21,12 +21,22 @@ final class PortReport {
                                         + ": "
                                         + (each.http() ? "http://" + place + "/" : place));
             }
+            if (!each.inside().isEmpty() && !call.out().structured()) {
+                call.out()
+                        .line(
+                                each.service()
+                                        + " answers at port "
+                                        + each.port()
+                                        + " on "
+                                        + String.join(", ", each.inside())
+                                        + ", behind a router that does not pass it");
+            }
             warn(call, each);
         }
     }
 
     private static String where(Answers answers) {
-        int good = answers.places().size();
+        int good = answers.places().size() + answers.inside().size();
         int asked = good + answers.silent().size();
         return !answers.silent().isEmpty()
                 ? good + " of " + asked + " nodes"
@@ -34,7 +44,7 @@ final class PortReport {
     }
 
     private static void warn(Call call, Answers answers) {
-        if (answers.places().isEmpty()) {
+        if (answers.places().isEmpty() && answers.inside().isEmpty()) {
             call.out()
                     .warn(
                             answers.service()

@@ -26,6 +26,7 @@ import belt.operations.up.ComposePart;
 import belt.operations.up.CpuCheck;
 import belt.operations.up.CurrentState;
 import belt.operations.up.Feasibility;
+import belt.operations.up.FileSites;
 import belt.operations.up.ReplacedNodes;
 import belt.operations.up.UnmanagedObjects;
 import belt.operations.up.UpRunner;
@@ -99,6 +100,7 @@ final class Up implements Command {
             ClusterContext planned =
                     ClusterContext.begin(call.invocation(), file.name(), driver, Map.of());
             CpuCheck.check(file, CurrentState.NOTHING, planned);
+            FileSites.check(file, CurrentState.NOTHING, List.of(), planned);
             return Comparison.ofNew(file, compose);
         }
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), existing(call, file));

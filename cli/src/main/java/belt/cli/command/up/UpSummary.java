@@ -32,7 +32,7 @@ final class UpSummary {
         List<Machine> machines = machines(file, clusterContext);
         if (call.out().structured()) {
             List<PublishedPorts.Answers> answers =
-                    PublishedPorts.ask(compose.published(), machines);
+                    PublishedPorts.ask(clusterContext, compose.published(), machines);
             List<String> names = compose.allServices();
             call.out()
                     .one(
@@ -61,7 +61,7 @@ final class UpSummary {
                                             List.of("running"))));
         }
         call.out().line("");
-        PortReport.show(call, PublishedPorts.ask(compose.published(), machines));
+        PortReport.show(call, PublishedPorts.ask(clusterContext, compose.published(), machines));
         call.out().next("belt docker service ls");
     }
 

@@ -10,8 +10,10 @@ import belt.provider.Batch;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
 import belt.provider.Machine;
+import belt.provider.MachineNetwork;
 import belt.provider.MachineProvider;
 import belt.provider.Selection;
+import belt.provider.Site;
 import belt.provider.aws.testkit.Ec2Bed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -166,6 +168,37 @@ class AwsClusterTest {
         try (MachineProvider provider = bed.open(Map.of())) {
             create(provider, "a");
             assertThat(bed.ec2().keysAndGroups("us-east-1")).hasSize(4);
+        }
+    }
+
+    @Test
+    void eachRegionIsASiteWhoseMachinesHaveAPrivateAndAPublicAddress() throws InterruptedException {
+        try (MachineProvider provider = bed.open(Map.of())) {
+            var request =
+                    new CreateRequest(
+                            List.of("a"), Ec2Bed.spec(), List.of("us-east-1", "eu-west-1"));
+            assertThat(provider.sites(request))
+                    .containsExactly(
+                            new Site("aws/us-east-1", List.of("172.31.0.0/16"), true),
+                            new Site("aws/eu-west-1", List.of("172.31.0.0/16"), true));
+            create(provider, "a", "eu-west-1");
+            Machine made = provider.list(Selection.cluster()).getFirst();
+            assertThat(made.network())
+                    .isEqualTo(
+                            new MachineNetwork(
+                                    "aws/eu-west-1",
+                                    made.addresses().get(1),
+                                    made.addresses().getFirst()));
+            assertThat(made.network().clusterAddress()).startsWith("172.31.");
+        }
+    }
+
+    @Test
+    void aSiteSaysThatItsMachinesGetNoPublicAddress() throws InterruptedException {
+        try (MachineProvider provider = bed.open(Map.of("private-address-only", "true"))) {
+            assertThat(provider.sites(CreateRequest.of(List.of("a"), Ec2Bed.spec())))
+                    .extracting(Site::publicAddresses)
+                    .containsExactly(false);
         }
     }
 }

@@ -152,7 +152,7 @@ final class Planner {
 
     List<Site> sites(CreateRequest request) throws InterruptedException {
         var sites = new ArrayList<Site>();
-        for (String region : regions(request)) {
+        for (String region : new LinkedHashSet<>(regions(request))) {
             sites.add(vpcs.planned(region.toLowerCase(Locale.ROOT), settings.network()));
         }
         return sites;

@@ -7,9 +7,11 @@ import belt.provider.Batch;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
 import belt.provider.Machine;
+import belt.provider.MachineNetwork;
 import belt.provider.MachineSpec;
 import belt.provider.MachineState;
 import belt.provider.Selection;
+import belt.provider.Site;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -94,5 +96,32 @@ class DigitalOceanListingTest {
         assertThat(bed.provider.list(Selection.cluster()))
                 .extracting(Machine::state)
                 .containsOnly(MachineState.STOPPED);
+    }
+
+    @Test
+    void aDropletIsInItsRegionsSiteAtItsAddressInTheVpc() throws InterruptedException {
+        assertThat(
+                        bed.provider.sites(
+                                CreateRequest.of(List.of("web"), OceanBed.SPEC.withRegion("nyc3"))))
+                .containsExactly(new Site("digitalocean/nyc3", List.of("10.108.0.0/20"), true));
+        make("web", OceanBed.SPEC.withRegion("nyc3"));
+        Machine made = bed.provider.list(Selection.cluster()).getFirst();
+        assertThat(made.network())
+                .isEqualTo(
+                        new MachineNetwork(
+                                "digitalocean/nyc3",
+                                made.addresses().getLast(),
+                                made.addresses().getFirst()));
+        assertThat(made.network().clusterAddress()).startsWith("10.");
+    }
+
+    @Test
+    void aVpcThatIsNotTheDefaultIsASiteOfItsOwn() {
+        var vpcs =
+                List.of(
+                        new Vpcs.Vpc("a1", "default-fra1", "fra1", List.of(), true),
+                        new Vpcs.Vpc("b2", "own", "fra1", List.of(), false));
+        assertThat(Vpcs.siteName(vpcs, "fra1", "a1")).isEqualTo("digitalocean/fra1");
+        assertThat(Vpcs.siteName(vpcs, "fra1", "b2")).isEqualTo("digitalocean/fra1/b2");
     }
 }

@@ -3,6 +3,7 @@ package belt.provider.exec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.provider.MachineNetwork;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -34,5 +35,23 @@ class FieldsTest {
         assertThatThrownBy(() -> parse(line))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage(message);
+    }
+
+    private static MachineNetwork network(String more) {
+        String machine =
+                "{\"id\":\"1\",\"name\":\"a\",\"cluster\":\"c\",\"state\":\"active\",\"createdAt\":\"2026-05-04T10:00:00Z\"";
+        return Results.machine("mine", parse(machine + more + "}")).network();
+    }
+
+    @Test
+    void aMachineMayTellItsSiteAndAddresses() {
+        assertThat(network("")).isEqualTo(MachineNetwork.UNKNOWN);
+        assertThat(
+                        network(
+                                ",\"site\":\"mine/east\",\"clusterAddress\":\"10.0.0.9\",\"publicAddress\":\"203.0.113.9\""))
+                .isEqualTo(new MachineNetwork("mine/east", "10.0.0.9", "203.0.113.9"));
+        assertThatThrownBy(() -> network(",\"site\":\"far east\""))
+                .isInstanceOf(ProtocolException.class)
+                .hasMessageContaining("far east");
     }
 }

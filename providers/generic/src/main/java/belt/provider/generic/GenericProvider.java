@@ -129,28 +129,38 @@ final class GenericProvider implements MachineProvider {
     public void amend(CreateRequest request, Set<String> names) {
         GenericOptions read = GenericOptions.read(options, request.names());
         Map<String, MachineNetwork> networks = NetworkOptions.read(options, request.names());
-        List<GenericRecord> all = names.isEmpty() ? List.of() : records(folder());
+        List<GenericRecord> all = records(folder());
         Set<Address> taken =
                 all.stream().map(each -> each.login().address()).collect(Collectors.toSet());
         for (GenericRecord record : all) {
-            if (names.contains(record.name()) && read.addresses().containsKey(record.name())) {
+            boolean untouched = names.contains(record.name());
+            MachineNetwork wanted = networks.getOrDefault(record.name(), MachineNetwork.UNKNOWN);
+            GenericRecord changed =
+                    record.with(NetworkOptions.corrected(record.network(), wanted, untouched));
+            if (untouched && read.addresses().containsKey(record.name())) {
                 Login login = read.require(record.name(), config());
                 // the list of addresses may have been written for more names
-                if (login.address().equals(record.login().address())
-                        || !taken.contains(login.address())) {
-                    record.with(login, Objects.requireNonNullElse(read.keyFile(), ""))
-                            .with(networks.getOrDefault(record.name(), record.network()))
-                            .write(folder().resolve(record.name()));
+                if (!login.address().equals(record.login().address())
+                        && taken.contains(login.address())) {
+                    continue;
                 }
+                changed =
+                        changed.with(login, Objects.requireNonNullElse(read.keyFile(), ""))
+                                .with(wanted);
+            }
+            if (!changed.equals(record)) {
+                changed.write(folder().resolve(record.name()));
             }
         }
     }
 
     private static Optional<String> ignoredNetwork(GenericRecord record, MachineNetwork wanted) {
-        return wanted.equals(MachineNetwork.UNKNOWN) || wanted.equals(record.network())
+        MachineNetwork known = record.network();
+        return NetworkOptions.corrected(known, wanted, true)
+                        .equals(NetworkOptions.corrected(known, wanted, false))
                 ? Optional.empty()
                 : Optional.of(
-                        "%1$s keeps its site and addresses: to change them, belt rm %1$s and create it again"
+                        "%1$s keeps its site and cluster address once it is a node: to change them, belt rm %1$s and create it again"
                                 .formatted(record.name()));
     }
 

@@ -85,6 +85,19 @@ final class NetworkOptions {
         return word;
     }
 
+    /// A server's network with the values that are given now. Other nodes know a node by its site and cluster address, so
+    /// only its public address can change.
+    ///
+    /// @param untouched whether nothing was installed on it yet
+    static MachineNetwork corrected(MachineNetwork known, MachineNetwork given, boolean untouched) {
+        return new MachineNetwork(
+                untouched && !given.site().isEmpty() ? given.site() : known.site(),
+                untouched && !given.clusterAddress().isEmpty()
+                        ? given.clusterAddress()
+                        : known.clusterAddress(),
+                given.publicAddress().isEmpty() ? known.publicAddress() : given.publicAddress());
+    }
+
     /// The site of a server, as far as it is known before a login.
     ///
     /// @param host the operator's address of it

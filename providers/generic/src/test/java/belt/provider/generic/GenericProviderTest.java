@@ -7,6 +7,7 @@ import belt.core.BeltException;
 import belt.provider.Batch;
 import belt.provider.CreateRequest;
 import belt.provider.Machine;
+import belt.provider.MachineNetwork;
 import belt.provider.MachineProvider;
 import belt.provider.MachineSpec;
 import belt.provider.MachineState;
@@ -14,6 +15,7 @@ import belt.provider.ProviderContext;
 import belt.provider.ProviderOptions;
 import belt.provider.ProviderType;
 import belt.provider.Selection;
+import belt.provider.Site;
 import belt.provider.Surroundings;
 import belt.provider.Waiting;
 import belt.provider.sshconfig.SshConfig;
@@ -24,6 +26,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -231,5 +234,100 @@ class GenericProviderTest extends MachineProviderContract {
             String cluster, Path stateDir, Map<String, String> options) {
         var around = new Surroundings(InstantSource.system(), Waiting.real(), Map.of(), stateDir);
         return ProviderContext.of(cluster, stateDir, around).withOptions(options);
+    }
+
+    private List<MachineNetwork> networks(Map<String, String> more, String... names)
+            throws InterruptedException {
+        MachineProvider provider = withNetwork(more);
+        for (Batch batch : provider.plan(CreateRequest.of(List.of(names), spec())).batches()) {
+            provider.create(batch, _ -> {});
+        }
+        return provider.list(Selection.cluster()).stream().map(Machine::network).toList();
+    }
+
+    private MachineProvider withNetwork(Map<String, String> more) {
+        var options = new HashMap<>(more);
+        options.put(
+                "address",
+                "127.0.0.1:" + sshd.getLocalPort() + ",127.0.0.2:" + sshd.getLocalPort());
+        return type().open(context("demo", clone, options));
+    }
+
+    @Test
+    void recordsSiteAndAddressesFromListsAndForOneMachine() throws Exception {
+        var options =
+                Map.of(
+                        "site",
+                        "office",
+                        "site.b",
+                        "default",
+                        "cluster-address",
+                        "10.0.0.1,b.example.com",
+                        "public-address.a",
+                        "203.0.113.1");
+        assertThat(networks(options, "a", "b"))
+                .containsExactly(
+                        new MachineNetwork("office", "10.0.0.1", "203.0.113.1"),
+                        new MachineNetwork("", "b.example.com", ""));
+    }
+
+    @Test
+    void oneInterfaceServesAllMachinesAndOneAddressDoesNot() throws Exception {
+        assertThatThrownBy(() -> networks(Map.of("cluster-address", "10.0.0.1"), "a", "b"))
+                .isInstanceOfSatisfying(
+                        BeltException.InvalidInput.class,
+                        e -> assertThat(e.detail().orElseThrow()).contains("no value for b"));
+        assertThat(networks(Map.of("cluster-address", "eth1"), "a", "b"))
+                .extracting(MachineNetwork::clusterAddress)
+                .containsExactly("eth1", "eth1");
+    }
+
+    @Test
+    void refusesWhatIsNoAddressOrSite() {
+        for (Map<String, String> options :
+                List.of(
+                        Map.of("cluster-address", "10.0.0.1/24"),
+                        Map.of("cluster-address", "10.0.0.300"),
+                        Map.of("public-address", "203.0.113.1:22"),
+                        Map.of("site", "my site"))) {
+            assertThatThrownBy(() -> networks(options, "a"))
+                    .isInstanceOf(BeltException.InvalidInput.class)
+                    .hasMessageContaining(options.values().iterator().next());
+        }
+    }
+
+    @Test
+    void ofANodeOnlyThePublicAddressCanBeCorrected() throws Exception {
+        networks(Map.of("cluster-address", "eth7"), "a", "b");
+        MachineProvider provider =
+                withNetwork(
+                        Map.of(
+                                "cluster-address",
+                                "eth1",
+                                "public-address",
+                                "203.0.113.1,203.0.113.2"));
+        provider.amend(CreateRequest.of(List.of("a", "b"), spec()), Set.of("a"));
+        assertThat(provider.list(Selection.cluster()))
+                .extracting(Machine::network)
+                .containsExactly(
+                        new MachineNetwork("", "eth1", "203.0.113.1"),
+                        new MachineNetwork("", "eth7", "203.0.113.2"));
+    }
+
+    @Test
+    void tellsBeforehandWhichServersOtherSitesReach() throws Exception {
+        MachineProvider provider =
+                withNetwork(
+                        Map.of(
+                                "site",
+                                "office",
+                                "public-address.a",
+                                "203.0.113.1",
+                                "cluster-address.b",
+                                "10.0.0.2"));
+        assertThat(provider.sites(CreateRequest.of(List.of("a", "b"), spec())))
+                .containsExactly(
+                        new Site("office", List.of(), true),
+                        new Site("office", List.of("10.0.0.2"), false));
     }
 }
