@@ -86,6 +86,9 @@ final class LocalRuntime implements NodeRuntime, AutoCloseable {
                 new TunnelKeys(stateDir.resolve("agent").resolve("tunnel-keys"), Clock.systemUTC());
         this.networks = onNetworks ? networks(config) : null;
         this.encrypts = networks != null && NetworkSupport.encrypts();
+        if (encrypts) {
+            tunnelKeys.renewAfterBoot(config.runDir().resolve("tunnel-key-made"));
+        }
         this.describer =
                 new NodeDescriber(
                         hostname,

@@ -55,13 +55,32 @@ public final class TunnelKeys {
     /// Makes a key if there is none, or if the only one is too old. A key that replaces another is not replaced itself
     /// before it is in use.
     public synchronized void renew() {
-        Instant now = clock.instant();
-        boolean due = keys.isEmpty() || !now.isBefore(keys.getFirst().made().plus(LIFETIME));
-        if (keys.size() > 1 || !due) {
+        if (keys.isEmpty() || !clock.instant().isBefore(keys.getFirst().made().plus(LIFETIME))) {
+            renewNow();
+        }
+    }
+
+    /// Makes a new key once after each boot. A peer behind NAT then shakes hands at once; otherwise it would keep the
+    /// session that this node has lost for minutes, and this node cannot begin one.
+    ///
+    /// @param mark a file that a boot removes
+    public synchronized void renewAfterBoot(Path mark) {
+        if (!Files.exists(mark)) {
+            renewNow();
+            try {
+                Files.writeString(mark, "");
+            } catch (IOException e) {
+                LOG.warn("cannot write {}: {}", mark, FileFailure.reason(e));
+            }
+        }
+    }
+
+    private void renewNow() {
+        if (keys.size() > 1) {
             return;
         }
         var all = new ArrayList<Key>();
-        all.add(create(now));
+        all.add(create(clock.instant()));
         all.addAll(keys);
         try {
             write(all);

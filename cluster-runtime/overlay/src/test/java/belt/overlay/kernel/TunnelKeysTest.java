@@ -66,6 +66,22 @@ class TunnelKeysTest {
     }
 
     @Test
+    void aBootBringsANewKeyAndARestartDoesNot() {
+        Path mark = folder.resolve("mark");
+        String first = keys.announced();
+        keys.renewAfterBoot(mark);
+        String second = keys.announced();
+        assertThat(second).isNotEqualTo(first);
+        assertThat(keys.choose(first).orElseThrow().open())
+                .as("until the others know the new one")
+                .isEqualTo(first);
+
+        keys.used(keys.choose(second).orElseThrow());
+        keys.renewAfterBoot(mark);
+        assertThat(keys.announced()).isEqualTo(second);
+    }
+
+    @Test
     void aNodeThatLeavesGetsAnotherKey() {
         String first = keys.announced();
         keys.replace();
