@@ -18,6 +18,7 @@ import java.util.List;
 /// @param differences what others changed in the kernel, and what the kernel refuses
 /// @param disks of beltd and of the engine; empty if the node is too old to say
 /// @param engineProblem why the engine counts as dead; empty if it does not
+/// @param knowsSites false if its beltd is too old for them
 /// @param site the name of its site; empty for the default site
 /// @param tunnels the data paths of the nodes of other sites with which it shares a network
 public record NetworkFacts(
@@ -34,6 +35,7 @@ public record NetworkFacts(
         List<Difference> differences,
         List<Disk> disks,
         String engineProblem,
+        boolean knowsSites,
         String site,
         List<String> tunnels) {
     /// The file system of a folder that the node writes to.
@@ -106,6 +108,7 @@ public record NetworkFacts(
                         .map(each -> new Disk(each.text("Folder"), each.number("FreeBytes")))
                         .toList(),
                 facts.text("EngineProblem"),
+                facts.has("Site"),
                 facts.text("Site"),
                 facts.texts("Tunnels"));
     }

@@ -14,7 +14,7 @@ public enum Cause implements ProblemCode {
             "node-failed",
             "its beltd cannot take part in the cluster",
             "belt logs --unit beltd NODE"),
-    NODE_OUTDATED("node-outdated", "its beltd is too old to be examined", "belt node upgrade NODE"),
+    NODE_OUTDATED("node-outdated", "its beltd is too old", "belt node upgrade NODE"),
     NO_NETWORKS(
             "no-networks",
             "the node takes no part in the cluster's networks",

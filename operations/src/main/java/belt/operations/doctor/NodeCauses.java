@@ -153,6 +153,14 @@ record NodeCauses(List<ExaminedNode> nodes) {
                                             overlap.route())));
         }
         clock(node).ifPresent(all::add);
+        if (!node.facts().knowsSites()
+                && nodes.stream().anyMatch(each -> !each.facts().site().isEmpty())) {
+            all.add(
+                    Finding.of(
+                            Cause.NODE_OUTDATED,
+                            List.of(node.name()),
+                            node.name() + " reaches no node of another site"));
+        }
         if (!node.facts().engineProblem().isEmpty()) {
             all.add(
                     Finding.of(

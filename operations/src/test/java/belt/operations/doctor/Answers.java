@@ -25,6 +25,7 @@ final class Answers {
         final int number;
         String id;
         String dataPath;
+        boolean knowsSites = true;
         String site = "";
         final List<String> tunnels = new ArrayList<>();
         String holder = "";
@@ -64,6 +65,7 @@ final class Answers {
                             differences,
                             List.of(new NetworkFacts.Disk("/var/lib/belt", freeBytes)),
                             engineProblem,
+                            knowsSites,
                             site,
                             tunnels);
             var managers = List.of(new Manager("id1", "10.77.1.1:2377", reachesManager));

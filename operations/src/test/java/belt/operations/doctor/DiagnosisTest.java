@@ -70,6 +70,14 @@ class DiagnosisTest {
                             "node3 ↔ node1, node2, node4: WireGuard on 51821/udp has no answer",
                             answers -> answers.cutOffSiteOf(3)),
                     new Case(
+                            "a beltd from before sites",
+                            Cause.NODE_OUTDATED,
+                            "node3 reaches no node of another site",
+                            answers -> {
+                                answers.node(3).knowsSites = false;
+                                answers.node(4).site = "cloud";
+                            }),
+                    new Case(
                             "51820/udp is dropped",
                             Cause.ENCRYPTED_PORT_CLOSED,
                             "node3 ↔ node1, node2, node4: WireGuard on 51820/udp has no answer",
@@ -295,11 +303,7 @@ class DiagnosisTest {
         assertThat(EnumSet.range(Cause.NODE_SILENT, Cause.CLOCK_OFF))
                 .filteredOn(each -> !tested.contains(each))
                 .containsExactly(
-                        Cause.NODE_SILENT,
-                        Cause.NODE_LOCKED,
-                        Cause.NODE_FAILED,
-                        Cause.NODE_OUTDATED,
-                        Cause.NO_NETWORKS);
+                        Cause.NODE_SILENT, Cause.NODE_LOCKED, Cause.NODE_FAILED, Cause.NO_NETWORKS);
     }
 
     @Test

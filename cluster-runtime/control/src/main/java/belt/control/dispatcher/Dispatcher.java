@@ -375,6 +375,7 @@ public final class Dispatcher implements AutoCloseable {
         }
         var session = new Session(link, System.nanoTime());
         session.encrypts = hello.description().knowsEncryption();
+        session.pendingUpdate.knowsSites = hello.description().knowsSites();
         Session old = sessions.put(id, session);
         if (old != null) {
             disconnected(old);

@@ -8,6 +8,7 @@ import belt.api.Message.NetworkDelivery;
 import belt.api.Message.NetworkService;
 import belt.api.Message.NetworkUpdate;
 import belt.api.Message.ServiceKey;
+import belt.api.Message.SitePeer;
 import belt.model.Protocol;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,6 +57,10 @@ final class PendingNetworkUpdate {
         }
     }
 
+    /// Whether the node's beltd supports sites. One that does not is in the default site, and learns of no other: it
+    /// would send there in the clear.
+    boolean knowsSites = true;
+
     private boolean full;
 
     /// Networks that the node has left and joined again since: its state of them is obsolete.
@@ -97,7 +102,7 @@ final class PendingNetworkUpdate {
     }
 
     void endpoint(EndpointKey key, @Nullable Endpoint endpoint) {
-        endpoints.put(key, endpoint);
+        endpoints.put(key, endpoint == null || isHidden(endpoint.peer()) ? null : endpoint);
     }
 
     void service(ServiceKey key, @Nullable NetworkService service) {
@@ -114,7 +119,11 @@ final class PendingNetworkUpdate {
     }
 
     void gateway(long node, @Nullable Gateway gateway) {
-        gateways.put(node, gateway);
+        gateways.put(node, gateway == null || isHidden(gateway.peer()) ? null : gateway);
+    }
+
+    private boolean isHidden(@Nullable SitePeer peer) {
+        return !knowsSites && peer != null && !peer.location().site().isEmpty();
     }
 
     private boolean isEmpty() {

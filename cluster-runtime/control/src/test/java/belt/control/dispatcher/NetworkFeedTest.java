@@ -148,6 +148,24 @@ class NetworkFeedTest {
     }
 
     @Test
+    void anOlderNodeLearnsOfNoTaskInAnotherSite() {
+        Node old = cluster.join(withNetworks(Specs.node("old")));
+        connect(old).pendingUpdate.knowsSites = false;
+        Node far = joinAt("far", new Location("cloud", "198.51.100.7"), 1500);
+        create(service("web", 6, 8080));
+        cluster.settle();
+        turn();
+
+        assertThat(Objects.requireNonNull(told.get(far.id())).table.endpoints("n-ingress"))
+                .hasSize(6);
+        NetworkTable table = Objects.requireNonNull(told.get(old.id())).table;
+        assertThat(table.endpoints("n-ingress"))
+                .hasSize(5)
+                .noneMatch(each -> each.node() == far.number());
+        assertThat(table.gateways()).hasSize(5).noneMatch(each -> each.node() == far.number());
+    }
+
+    @Test
     void jumboFramesEndWithTheSecondSite() {
         var topology = new Topology();
         Node node = Specs.node("n");
