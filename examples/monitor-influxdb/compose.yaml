@@ -14,8 +14,9 @@ services:
       - {source: start, target: /start.sh}
     secrets: [password, reader, writer]
     volumes: ["influxdb:/var/lib/influxdb"]
+    # Through the mesh: writers use their own node, which needs no firewall rule and works across sites.
     ports:
-      - {target: 8086, published: 8086, mode: host}
+      - {target: 8086, published: 8086}
     deploy: &on-the-node
       placement: {constraints: ["node.hostname == ${BELT_MONITOR_NODE}"]}
 
@@ -84,7 +85,7 @@ configs:
         flush_interval = "10s"
         flush_jitter = "10s"
       [[outputs.influxdb]]
-        urls = ["http://${BELT_MONITOR_ADDRESS}:8086"]
+        urls = ["http://127.0.0.1:8086"]
         database = "telegraf"
         skip_database_creation = true
         username = "belt_writer"

@@ -10,6 +10,8 @@ services:
       - {source: prometheus, target: /etc/prometheus/prometheus.yml}
     secrets: [ca, cert, key]
     volumes: ["prometheus:/prometheus"]
+    # Nothing listens there. A published port gives this node a tunnel to every node of the other sites.
+    ports: [{target: 9}]
     deploy:
       placement: {constraints: ["node.hostname == ${BELT_MONITOR_NODE}"]}
 

@@ -200,12 +200,13 @@ class OceanCommandsTest {
                 .containsPattern("keep\\s+tcp 2377\\s+managers\\s+members\\s+joining")
                 .containsPattern("keep\\s+tcp 2378\\s+managers\\s+managers\\s");
         String[] apply = {
-            "firewall", "apply", "--admin-cidr", "203.0.113.7,2001:db8::/64", "--publish", "80"
+            "firewall", "apply", "--admin-cidr", "203.0.113.7,2001:db8::/64", "--publish", "80,53/udp"
         };
         belt(10, apply);
         belt(0, with(apply, "-y", "--accept-risk", "lose-access"));
         assertThat(ocean.wall("belt-demo"))
-                .contains("tcp 80 from { addresses :[ 0.0.0.0/0 , ::/0 ]}");
+                .contains("tcp 80 from { addresses :[ 0.0.0.0/0 , ::/0 ]}")
+.contains("udp 53 from { addresses :[ 0.0.0.0/0 , ::/0 ]}");
         belt(0, apply);
         assertThat(err).contains("nothing to do");
         // published ports stay open until the operator says otherwise
@@ -217,6 +218,21 @@ class OceanCommandsTest {
         assertThat(err).contains("--publish: 'web' is no port");
         belt(2, "firewall", "plan", "--admin-cidr", "203.0.113.300");
         assertThat(err).contains("203.0.113.300");
+    }
+
+    @Test
+    void thePlanOfUpShowsThePortsThatItOpens() throws IOException {
+        Files.writeString(
+                folder.resolve("belt.yaml"),
+                """
+                cluster: shop
+                provider: digitalocean
+                machines: [{name: a, role: manager, size: s-1vcpu-1gb}]
+                services: [{name: web, image: nginx, ports: ["80:80", "53:53/udp"]}]
+                """);
+        belt(0, "up", "belt.yaml", "--plan");
+        assertThat(out).endsWith("+ firewall digitalocean  open 80/tcp, 53/udp to everybody\n");
+        assertThat(ocean.firewalls()).isEmpty();
     }
 
     @Test

@@ -72,7 +72,7 @@ abstract class MonitorChecks {
                         + sh.ok("cat .belt/demo/monitor/influxdb-reader")
                         + "&q=";
         sh.await(fromGrafana(api, "SELECT last(n_nodes) FROM swarm"), ".*,4]].*");
-        String curl = "curl -s -o /dev/null -w '%{http_code}' $node4:8086/";
+        String curl = "curl -s -o /dev/null -w '%{http_code}' $node2:8086/";
         String asWriter = " -u belt_writer:" + writer;
         assertThat(
                         sh.ok(

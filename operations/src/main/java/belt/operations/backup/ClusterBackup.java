@@ -108,7 +108,7 @@ public final class ClusterBackup {
         try (Apis apis = Apis.of(context.invocation(), context.cluster())) {
             ClusterClient client = apis.of(machine);
             byte[] state = backup.state(new BackupPassphrase(context.invocation()).of(backup));
-            new ManagerRules(context).add(List.of(machine));
+            new ManagerRules(context).addFirst(machine);
             String id = apis.changes(client).restore(state);
             takeOverRecords(apis.changes(client), id);
             if (client.cluster().flag("Spec", "EncryptionConfig", "AutoLockManagers")) {

@@ -30,6 +30,23 @@ public record ClusterContext(Invocation invocation, ClusterState cluster, Cluste
     /// The option that names the account, which is belt's own and not the provider's.
     public static final String ACCOUNT = "account";
 
+    /// The options by which later calls reach a provider and its machines. All others only matter when machines are made.
+    private static final Set<String> REACH =
+            Set.of(
+                    ACCOUNT,
+                    "endpoint",
+                    "api-url",
+                    "ca-bundle",
+                    "insecure-transport",
+                    "profile",
+                    "instance-credentials",
+                    "ssh-user",
+                    "ssh-port",
+                    "ssh-keypath",
+                    "ssh-key-path",
+                    "use-private-address",
+                    "private-address-only");
+
     public static ClusterContext of(Invocation invocation, ClusterState cluster) {
         ClusterConfig config = cluster.config();
         String driver = Providers.recorded(config.driver());
@@ -127,6 +144,19 @@ public record ClusterContext(Invocation invocation, ClusterState cluster, Cluste
             options.putAll(config.options());
         }
         return options;
+    }
+
+    /// Keeps those of a provider's options that later calls need to reach it. The caller holds the lock.
+    public void keepReach(String name, Map<String, String> given) {
+        var reach = new LinkedHashMap<>(cluster.optionsOf(name));
+        given.forEach((key, value) -> {
+            if (REACH.contains(key)) {
+                reach.put(key, value);
+            }
+        });
+        if (!reach.isEmpty()) {
+            cluster.saveOptionsOf(name, reach);
+        }
     }
 
     /// A provider for this cluster with these options.

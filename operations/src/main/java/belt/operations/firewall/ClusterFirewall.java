@@ -1,35 +1,42 @@
 package belt.operations.firewall;
 
+import belt.client.NodeSummary;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.firewall.RuleRecord.Entry;
 import belt.provider.Capability;
 import belt.provider.ClusterRules;
 import belt.provider.FirewallPlan;
 import belt.provider.FirewallPlan.Kind;
 import belt.provider.FirewallRule;
+import belt.provider.FirewallRule.Members;
 import belt.provider.FirewallRule.Protocol;
 import belt.provider.FirewallRule.Source;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
+import belt.provider.PortRange;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// A cluster's firewall at one provider: the wanted rules, compared with the current ones.
 ///
+/// @param clusterContext the cluster
 /// @param provider opened
-/// @param inventory the cluster's machines, of any provider
 /// @param operators where SSH and the API are reached from
-/// @param published ports open to everybody; empty for those that are open now
-/// @param managers names of the managers; empty if unknown, then the present ones stay
+/// @param published ports that the operator opens to everybody; empty for those that are open now
+/// @param nodes the cluster's nodes; empty if unknown, then the present managers stay
 public record ClusterFirewall(
+        ClusterContext clusterContext,
         MachineProvider provider,
-        List<Machine> inventory,
         List<String> operators,
-        Optional<List<Integer>> published,
-        Optional<Set<String>> managers) {
+        Optional<List<PortRange>> published,
+        Optional<List<NodeSummary>> nodes) {
     private static final int SSH = 22;
+    private static final String PUBLISHED = "published";
 
     /// What would change.
     ///
@@ -49,9 +56,10 @@ public record ClusterFirewall(
     }
 
     public Plan plan() throws InterruptedException {
+        Optional<Set<String>> managers = nodes.map(SiteRules::managers);
         FirewallPlan rules = provider.firewall(rules(published.orElse(List.of())));
         if (published.isEmpty()) {
-            Set<Integer> open = open(rules);
+            Set<PortRange> open = open(rules);
             rules = open.isEmpty() ? rules : provider.firewall(rules(open));
         }
         if (!provider.type().can(Capability.MANAGER_RULES)) {
@@ -80,22 +88,84 @@ public record ClusterFirewall(
         if (tellsManagers) {
             provider.managers(plan.managers());
         }
+        record(true);
         provider.apply(plan.rules());
+        record(false);
         if (tellsManagers) {
             provider.managers(plan.managers()); // a group may have been made just now
         }
     }
 
+    /// Records whose the rules are, if the plan changes none.
+    public void record() {
+        record(false);
+    }
+
+    private void record(boolean pending) {
+        new RuleRecord(clusterContext.cluster()).save(provider.type().name(), kept(), pending);
+        nodes.map(SiteRules::managers).ifPresent(new SiteRules(clusterContext)::remember);
+    }
+
+    /// The rules that belt needs by itself. One that `published` names too is the operator's from now on.
+    private List<Entry> kept() {
+        String name = provider.type().name();
+        List<Entry> before = new RuleRecord(clusterContext.cluster()).entries(name);
+        var kept = new KeptRules(clusterContext);
+        List<NodeSummary> all = nodes.orElse(List.of());
+        Set<String> members = all.stream().map(NodeSummary::hostname).collect(Collectors.toSet());
+        var entries = new ArrayList<Entry>();
+        for (Purpose purpose : Purpose.values()) {
+            List<FirewallRule> rules =
+                    switch (purpose) {
+                        case PUBLISHED -> kept.recorded(name, purpose);
+                        case SITES ->
+                                new SiteRules(clusterContext)
+                                        .wanted(name, members, SiteRules.managers(all));
+                        case MONITOR -> forOperators(kept.recorded(name, purpose));
+                    };
+            List<FirewallRule> theirs =
+                    published
+                            .map(ports -> ClusterRules.published(ports, PUBLISHED))
+                            .orElseGet(() ->
+                                    before.stream()
+                                            .filter(each -> !each.own())
+                                            .map(Entry::rule)
+                                            .toList());
+            rules.forEach(
+                    rule -> entries.add(new Entry(purpose, rule, !KeptRules.has(theirs, rule))));
+        }
+        return entries;
+    }
+
+    /// The same rules, with the present operators in place of the former ones.
+    private List<FirewallRule> forOperators(List<FirewallRule> rules) {
+        var moved = new LinkedHashSet<FirewallRule>();
+        for (FirewallRule rule : rules) {
+            if (rule.from() instanceof Source.Range) {
+                moved.addAll(ClusterRules.monitor(operators, rule.fromPort(), false));
+            } else {
+                moved.add(rule);
+            }
+        }
+        return List.copyOf(moved);
+    }
+
     private List<Machine> own() {
-        return inventory.stream()
+        return clusterContext.cluster().inventory().machines().stream()
                 .filter(machine -> machine.provider().equals(provider.type().name()))
                 .toList();
     }
 
-    private List<FirewallRule> rules(Iterable<Integer> ports) {
-        var all = new ArrayList<Integer>();
-        ports.forEach(all::add);
-        return ClusterRules.of(operators, sshPorts(), all);
+    private List<FirewallRule> rules(Collection<PortRange> ports) {
+        var rules = new ArrayList<>(ClusterRules.of(operators, sshPorts(), List.of()));
+        var more = new ArrayList<>(ClusterRules.published(ports, PUBLISHED));
+        kept().forEach(entry -> more.add(entry.rule()));
+        for (FirewallRule rule : more) {
+            if (!KeptRules.has(rules, rule)) {
+                rules.add(rule);
+            }
+        }
+        return rules;
     }
 
     private Set<Integer> sshPorts() {
@@ -104,23 +174,34 @@ public record ClusterFirewall(
         return ports.isEmpty() ? Set.of(SSH) : ports;
     }
 
-    /// Ports that are open to everybody now and are none of belt's own.
-    private Set<Integer> open(FirewallPlan plan) {
-        var open = new TreeSet<Integer>();
+    /// Ports that the operator has opened to everybody, and that are none of belt's own.
+    private Set<PortRange> open(FirewallPlan plan) {
+        List<FirewallRule> belts =
+                new RuleRecord(clusterContext.cluster())
+                        .entries(provider.type().name()).stream()
+                                .filter(Entry::own)
+                                .map(Entry::rule)
+                                .toList();
+        var open = new LinkedHashSet<PortRange>();
         for (FirewallPlan.Change change : plan.changes()) {
             FirewallRule rule = change.rule();
-            boolean everybody =
-                    rule.from() instanceof Source.Range(var cidr)
-                            && Set.of("0.0.0.0/0", "::/0").contains(cidr);
             if (change.kind() == Kind.REMOVE
-                    && everybody
-                    && rule.protocol() == Protocol.TCP
-                    && rule.fromPort() == rule.toPort()
-                    && rule.fromPort() != ClusterRules.API
-                    && !sshPorts().contains(rule.fromPort())) {
-                open.add(rule.fromPort());
+                    && rule.from() instanceof Source.Range range
+                    && range.isEverybody()
+                    && rule.to() == Members.ALL
+                    && rule.protocol() != Protocol.ICMP
+                    && !KeptRules.has(belts, rule)) {
+                open.add(new PortRange(rule.protocol(), rule.fromPort(), rule.toPort()));
             }
         }
+        open.removeIf(this::exposesNodes);
         return open;
+    }
+
+    /// A single TCP port of beltd's may be open on purpose, for nodes that belt did not make; not so the API.
+    private boolean exposesNodes(PortRange range) {
+        boolean single = range.protocol() == Protocol.TCP && range.first() == range.last();
+        return sshPorts().stream().anyMatch(port -> range.covers(Protocol.TCP, port))
+                || (single ? range.first() == ClusterRules.API : ClusterRules.isBelts(range));
     }
 }

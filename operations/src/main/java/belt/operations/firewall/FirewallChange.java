@@ -4,9 +4,7 @@ import belt.provider.FirewallPlan;
 import belt.provider.FirewallPlan.Kind;
 import belt.provider.FirewallRule;
 import belt.provider.FirewallRule.Members;
-import belt.provider.FirewallRule.Protocol;
 import belt.provider.FirewallRule.Source;
-import java.util.Locale;
 
 /// A line of a firewall's plan: a rule, or a machine for which the rules for managers start or stop holding.
 ///
@@ -18,22 +16,13 @@ import java.util.Locale;
 public record FirewallChange(Kind kind, String port, String to, String from, String why) {
     static FirewallChange of(FirewallPlan.Change change) {
         FirewallRule rule = change.rule();
-        String protocol = rule.protocol().name().toLowerCase(Locale.ROOT);
-        String ports =
-                rule.fromPort() == rule.toPort()
-                        ? " " + rule.fromPort()
-                        : " " + rule.fromPort() + "-" + rule.toPort();
         String from =
                 switch (rule.from()) {
                     case Source.Cluster(var members) -> members(members);
                     case Source.Range(var cidr) -> cidr;
                 };
         return new FirewallChange(
-                change.kind(),
-                protocol + (rule.protocol() == Protocol.ICMP ? "" : ports),
-                members(rule.to()),
-                from,
-                rule.why());
+                change.kind(), rule.traffic(), members(rule.to()), from, rule.why());
     }
 
     static FirewallChange manager(Kind kind, String name) {

@@ -1,5 +1,6 @@
 package belt.operations.join;
 
+import belt.operations.firewall.SiteRules;
 import belt.client.ClusterClient;
 import belt.client.NodeInfo;
 import belt.client.NodeSummary;
@@ -47,7 +48,7 @@ public final class Joiner {
                                 machine.name() + " is a " + node.role() + " of a cluster already")
                         .withRemedy("belt swarm leave " + machine.name());
             }
-            new ManagerRules(clusterContext).add(List.of(machine));
+            new ManagerRules(clusterContext).addFirst(machine);
             return apis.changes(client).initCluster("");
         }
     }
@@ -98,7 +99,9 @@ public final class Joiner {
             Invitation invitation =
                     invitation(clusterContext, apis.of(manager), nodes, sites, asManager);
             if (asManager) {
-                new ManagerRules(clusterContext).add(machines);
+                new ManagerRules(clusterContext).add(machines, apis.of(manager));
+            } else {
+                new SiteRules(clusterContext).admit(() -> SiteRules.managers(apis.of(manager).nodes()));
             }
             var jobs = new ArrayList<Fanout.Job<String>>();
             for (Machine machine : machines) {

@@ -39,7 +39,7 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
         NodeSummary node = client.requireNode(nodeId);
         var rules = new ManagerRules(clusterContext);
         if (asManager) {
-            rules.add(node.hostname());
+            rules.add(node.hostname(), client);
         }
         change(node, spec -> spec.put(role, "Role"));
         settle(

@@ -22,6 +22,8 @@ import belt.operations.creation.Item;
 import belt.operations.creation.Rollback;
 import belt.operations.creation.Stage;
 import belt.operations.creation.StageLog;
+import belt.operations.firewall.KeptRules;
+import belt.operations.firewall.SiteRules;
 import belt.operations.ssh.ClusterSsh;
 import belt.operations.state.Journal;
 import belt.provider.Capability;
@@ -154,6 +156,7 @@ public final class CreationOperations {
                             beginning(machineOrder));
             var run = new CreationRun(context(provider), begun, firstBoot(begun, provider.type()));
             run.plan(plan);
+            setRules(begun, provider);
             run.run().forEach(outcome -> known.put(outcome.node(), outcome));
             creation = Optional.of(begun);
         }
@@ -202,14 +205,20 @@ public final class CreationOperations {
     /// Resumes one.
     public Made resume(Creation creation) throws InterruptedException {
         try (MachineProvider provider = open(creation)) {
-            return new Made(
-                    Optional.of(creation),
+            var run =
                     new CreationRun(
-                                    context(provider),
-                                    creation,
-                                    firstBoot(creation, provider.type()))
-                            .run(),
-                    List.of());
+                            context(provider), creation, firstBoot(creation, provider.type()));
+            run.plan();
+            setRules(creation, provider);
+            return new Made(Optional.of(creation), run.run(), List.of());
+        }
+    }
+
+    /// Completes the firewalls between the provider's preparations and the first machine.
+    private void setRules(Creation creation, MachineProvider provider) throws InterruptedException {
+        new KeptRules(clusterContext).complete(provider);
+        if (JOIN.equals(creation.beginning().get(Finish.KEY))) {
+            new SiteRules(clusterContext).admit(provider, provider.sites(creation.request()));
         }
     }
 
@@ -234,6 +243,7 @@ public final class CreationOperations {
         try (MachineProvider provider = open(creation)) {
             Collection<Machine> gone = new Rollback(context(provider), creation, spared).run();
             new ClusterSsh(clusterContext.invocation(), clusterContext.cluster()).forget(gone);
+            new SiteRules(clusterContext).follow();
             return gone;
         }
     }

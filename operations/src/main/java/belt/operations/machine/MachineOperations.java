@@ -11,6 +11,8 @@ import belt.operations.creation.ClusterLedger;
 import belt.operations.creation.Creation;
 import belt.operations.creation.OperatorRemoval;
 import belt.operations.creation.Stage;
+import belt.operations.firewall.KeptRules;
+import belt.operations.firewall.SiteRules;
 import belt.operations.ssh.ClusterSsh;
 import belt.operations.state.ClusterState;
 import belt.operations.state.Inventory;
@@ -99,6 +101,10 @@ public final class MachineOperations {
                                         "up",
                                         new BareFinish().details()),
                                 true);
+        if (Providers.require(provider, clusterContext.invocation().environment())
+                .can(Capability.TAGS)) {
+            clusterContext.keepReach(provider, spec.options()); // others keep records of their own
+        }
         List<Creation> earlier = creations.finishFor(machineOrder.request());
         try (MachineProvider open =
                 clusterContext.open(provider, machineOrder.options(), progress)) {
@@ -154,13 +160,14 @@ public final class MachineOperations {
                                         clusterContext.invocation().environment())));
     }
 
-    private void remember(List<Outcome<Machine>> outcomes) {
+    private void remember(List<Outcome<Machine>> outcomes) throws InterruptedException {
         List<Machine> made = OutcomeSummary.values(outcomes);
         var ssh = new ClusterSsh(clusterContext.invocation(), clusterContext.cluster());
         List<Machine> before = clusterContext.cluster().inventory().machines();
         ssh.follow(before, made);
         clusterContext.cluster().inventory().put(made);
         ssh.pin(withNewKeys(before, made));
+        new SiteRules(clusterContext).follow();
     }
 
     /// Those whose provider reports other host keys than it did. An operator may have accepted another one since: that
@@ -243,6 +250,7 @@ public final class MachineOperations {
         new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
                 .forget(OutcomeSummary.values(outcomes));
         outcomes.forEach(outcome -> explainImported(outcome, machines));
+        new SiteRules(clusterContext).follow();
         return outcomes;
     }
 
@@ -275,6 +283,7 @@ public final class MachineOperations {
         for (String name : clusterContext.providersUsed()) {
             try (MachineProvider provider = clusterContext.open(name, progress)) {
                 forget(provider);
+                new KeptRules(clusterContext).forget(name);
             } catch (BeltException.MissingCredentials | BeltException.Unreachable e) {
                 silent.add(name);
                 clusterContext

@@ -1,14 +1,18 @@
 package belt.operations.machine;
 
+import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.Providers;
+import belt.operations.firewall.KeptRules;
+import belt.operations.firewall.SiteRules;
 import belt.provider.Capability;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +21,8 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /// Keeps the providers' rules for managers in step with the nodes' roles. An unreachable provider does not block a
-/// change of roles: it is reported, with the command that repairs the rules.
+/// change of roles: it is reported, with the command that repairs the rules. Only a manager that other sites could not reach
+/// is refused.
 public final class ManagerRules {
     private static final Duration SETTLE = Duration.ofMinutes(1);
     private static final Duration INTERVAL = Duration.ofMillis(200);
@@ -28,15 +33,29 @@ public final class ManagerRules {
         this.clusterContext = clusterContext;
     }
 
+    /// Adds the rules for the machine on which a cluster begins.
+    public void addFirst(Machine machine) throws InterruptedException {
+        change(List.of(machine), (each, now) -> now || each.id().equals(machine.id()));
+    }
+
     /// Adds the rules for machines that will become managers, before they do: the others must reach them.
-    public void add(Collection<Machine> machines) throws InterruptedException {
-        Set<String> ids = ids(machines);
-        change(machines, (machine, now) -> now || ids.contains(machine.id()));
+    ///
+    /// @param manager asked for the present managers, if there are rules to set
+    public void add(Collection<Machine> machines, ClusterClient manager)
+            throws InterruptedException {
+        if (new KeptRules(clusterContext).providers().isEmpty()) {
+            return;
+        }
+        var names = new HashSet<>(SiteRules.managers(manager.nodes()));
+        machines.forEach(machine -> names.add(machine.name()));
+        // by their names too: a provider's listing may not show yet what the last call did
+        change(machines, (machine, now) -> now || names.contains(machine.name()));
+        new SiteRules(clusterContext).admit(() -> names);
     }
 
     /// The same for machines by their names.
-    public void add(String hostname) throws InterruptedException {
-        add(named(hostname));
+    public void add(String hostname, ClusterClient manager) throws InterruptedException {
+        add(named(hostname), manager);
     }
 
     /// Removes the rules of a former manager, but only once it has left the quorum: until then the others need its
@@ -45,14 +64,7 @@ public final class ManagerRules {
     /// @param settled whether it has left
     public void remove(String hostname, Deadline.Condition settled) throws InterruptedException {
         List<Machine> machines = named(hostname);
-        boolean any =
-                machines.stream()
-                        .anyMatch(machine ->
-                                Providers.require(
-                                                machine.provider(),
-                                                clusterContext.invocation().environment())
-                                        .can(Capability.MANAGER_RULES));
-        if (!any) {
+        if (machines.isEmpty() || new KeptRules(clusterContext).providers().isEmpty()) {
             return;
         }
         if (!Deadline.in(SETTLE).await(INTERVAL, settled)) {
@@ -66,6 +78,7 @@ public final class ManagerRules {
         }
         Set<String> ids = ids(machines);
         change(machines, (machine, now) -> now && !ids.contains(machine.id()));
+        new SiteRules(clusterContext).dismiss(hostname);
     }
 
     private List<Machine> named(String hostname) {

@@ -73,10 +73,13 @@ public final class MonitorStack {
     /// @param node the name of the node to run on
     /// @param port of Grafana on that node
     public StackSpec spec(Database database, String node, int port) {
+        if (database == Database.INFLUXDB) {
+            manager.requireNode(node);
+        }
         Path compose = clusterContext.invocation().environment().home().resolve(database.compose);
         var values =
                 new LinkedHashMap<String, String>(
-                        database == Database.PROMETHEUS ? forPrometheus() : forInfluxDb(node));
+                        database == Database.PROMETHEUS ? forPrometheus() : forInfluxDb());
         values.put("BELT_MONITOR_PASSWORD", kept(PASSWORD, password()));
         values.put("BELT_MONITOR_NODE", node);
         values.put("BELT_MONITOR_PORT", Integer.toString(port));
@@ -137,18 +140,14 @@ public final class MonitorStack {
                         "belt monitor up " + clusterContext.cluster().activeHost().orElse("NODE"));
     }
 
-    /// The address for the leader's figures once the stack has this database.
+    /// The address for the leader's figures once the stack has this database: the mesh on the leader's own node.
     ///
     /// @return empty if the present one stays; an empty text for none
-    public Optional<String> pushWith(Database database, String node) {
+    public Optional<String> pushWith(Database database) {
         if (database == Database.PROMETHEUS) {
             return pushWithout();
         }
-        return Optional.of(
-                        "http://"
-                                + manager.requireNode(node).address()
-                                + WRITE
-                                + kept(WRITER, password()))
+        return Optional.of("http://127.0.0.1" + WRITE + kept(WRITER, password()))
                 .filter(url -> !url.equals(pushUrl()));
     }
 
@@ -161,9 +160,8 @@ public final class MonitorStack {
         return manager.cluster().text("Spec", "Labels", PUSH_LABEL);
     }
 
-    private Map<String, String> forInfluxDb(String node) {
+    private Map<String, String> forInfluxDb() {
         var values = new LinkedHashMap<String, String>();
-        values.put("BELT_MONITOR_ADDRESS", manager.requireNode(node).address());
         values.put("BELT_MONITOR_WRITER", kept(WRITER, password()));
         values.put("BELT_MONITOR_READER", kept("monitor/influxdb-reader", password()));
         return values;

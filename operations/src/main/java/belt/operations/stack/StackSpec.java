@@ -1,6 +1,7 @@
 package belt.operations.stack;
 
 import belt.client.JsonObject;
+import belt.client.PublishedPort;
 import belt.client.SharedFile.Kind;
 import belt.core.BeltException;
 import belt.core.FileFailure;
@@ -48,6 +49,8 @@ public record StackSpec(
     private static final int MAX_CONFIG = 1000 * 1024;
 
     static final String DEFAULT = "default";
+
+    private static final Set<String> EVERY_ADDRESS = Set.of("", "0.0.0.0", "::", "[::]");
 
     /// @throws BeltException.InvalidInput if the content of a secret or config cannot be read
     public static StackSpec of(String name, Compose compose, Environment environment) {
@@ -120,6 +123,29 @@ public record StackSpec(
             }
         });
         return published;
+    }
+
+    /// The published ports of each service, without those that the files want on one address only.
+    public Map<String, List<PublishedPort>> publicPorts() {
+        var ports = new LinkedHashMap<String, List<PublishedPort>>();
+        compose.section("services")
+                .forEach((key, service) ->
+                        ports.put(
+                                scoped(name, key),
+                                service.objects("ports").stream()
+                                        .filter(port ->
+                                                EVERY_ADDRESS.contains(port.text("host_ip")))
+                                        .map(StackSpec::port)
+                                        .toList()));
+        return ports;
+    }
+
+    private static PublishedPort port(JsonObject port) {
+        return new PublishedPort(
+                (int) port.number("published"),
+                (int) port.number("target"),
+                port.has("protocol") ? port.text("protocol") : "tcp",
+                port.text("mode").equals("host"));
     }
 
     /// Networks that services use, `default` for those that name none.

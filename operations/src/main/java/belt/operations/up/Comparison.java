@@ -54,7 +54,7 @@ public record Comparison(
         boolean whole = !UpPlanner.isOutOfSight(file, currentState);
         return new Comparison(
                 currentState,
-                UpPlanner.plan(file, currentState),
+                new FileRules(file, compose, clusterContext).around(UpPlanner.plan(file, currentState), all, apis),
                 whole ? compose.plan(apis, all) : List.of(),
                 whole && compose.givesPorts(all),
                 waiting(compose.allServices(), all),
@@ -62,10 +62,10 @@ public record Comparison(
     }
 
     /// With a cluster that does not exist yet.
-    public static Comparison ofNew(ClusterFile file, ComposePart compose) {
+    public static Comparison ofNew(ClusterFile file, ComposePart compose, ClusterContext planned) throws InterruptedException {
         return new Comparison(
                 CurrentState.NOTHING,
-                UpPlanner.plan(file, CurrentState.NOTHING),
+                new FileRules(file, compose, planned).aroundNew(UpPlanner.plan(file, CurrentState.NOTHING)),
                 compose.planNew(),
                 false,
                 List.of(),

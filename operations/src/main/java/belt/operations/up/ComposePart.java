@@ -143,6 +143,14 @@ public final class ComposePart {
         return published;
     }
 
+    /// The ports that the files publish for everybody, by their service.
+    Map<String, List<PublishedPort>> publicPorts() {
+        var ports = new LinkedHashMap<String, List<PublishedPort>>();
+        file.services().forEach(service -> ports.put(service.name(), service.wanted().ports()));
+        spec.ifPresent(stack -> ports.putAll(stack.publicPorts()));
+        return ports;
+    }
+
     /// The current state without the stack, which the cluster's file itself does not describe.
     public CurrentState besides(CurrentState currentState) {
         var others = new LinkedHashMap<>(currentState.services());

@@ -1,5 +1,7 @@
 package belt.operations.up;
 
+import belt.operations.firewall.SiteRules;
+import belt.operations.firewall.KeptRules;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.MachineLabels;
@@ -127,6 +129,12 @@ public final class UpRunner {
                         new MachineOperations(clusterContext, progress).delete(machines(names)),
                         "were not removed");
                 names.forEach(name -> progress.done(name, "removed"));
+            }
+            case UpStep.SetPorts(var change) -> new KeptRules(clusterContext).apply(change);
+            case UpStep.OpenChosenPorts _ -> {} // FileRules.finish does it, after the stack
+            case UpStep.SetSiteRules(var change, var managers) -> {
+                new KeptRules(clusterContext).apply(change);
+                new SiteRules(clusterContext).remember(managers);
             }
             case UpStep.ForgetCluster _ -> forget();
         }

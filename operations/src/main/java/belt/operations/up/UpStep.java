@@ -1,5 +1,7 @@
 package belt.operations.up;
 
+import java.util.Set;
+import belt.operations.firewall.RuleChange;
 import belt.client.ServiceDraft;
 import belt.core.Words;
 import belt.operations.file.ClusterFile;
@@ -149,6 +151,33 @@ public sealed interface UpStep {
         @Override
         public String line() {
             return "- machine  " + String.join(", ", names);
+        }
+    }
+
+    /// Opens and closes the ports that the file publishes.
+    record SetPorts(RuleChange change) implements UpStep {
+        @Override
+        public String line() {
+            return change.line();
+        }
+    }
+
+    /// Opens ports whose numbers are known once their services exist.
+    record OpenChosenPorts(String provider, List<String> services) implements UpStep {
+        @Override
+        public String line() {
+            return "+ firewall " + provider + "  open the ports that the cluster chooses for "
+                    + String.join(", ", services) + " to everybody";
+        }
+    }
+
+    /// Repairs the rules between sites, after addresses or roles were changed without belt.
+    ///
+    /// @param managers their names; empty if none answers
+    record SetSiteRules(RuleChange change, Set<String> managers) implements UpStep {
+        @Override
+        public String line() {
+            return change.line();
         }
     }
 

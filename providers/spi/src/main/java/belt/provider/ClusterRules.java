@@ -6,6 +6,7 @@ import belt.provider.FirewallRule.Source;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The inbound rules of a cluster's machines. The ports are those of docs/design/contracts.md §2. Ports that only
 /// managers listen on are open on managers only.
@@ -18,6 +19,21 @@ public final class ClusterRules {
     private static final int PROBES = 7946;
     private static final int VXLAN = 4789;
     private static final int WIREGUARD = 51820;
+    private static final int SITES = 51821;
+
+    private static final List<Source> EVERYBODY =
+            List.of(new Source.Range("0.0.0.0/0"), new Source.Range("::/0"));
+
+    /// ICMP's "fragmentation needed", which any router on the way may send. EC2 does not track connections to ports that
+    /// are open to everybody, so it would not pass as a part of them.
+    private static final FirewallRule TOO_BIG =
+            new FirewallRule(
+                    Protocol.ICMP,
+                    3,
+                    4,
+                    Members.ALL,
+                    EVERYBODY.getFirst(),
+                    "packets that are too big");
 
     private ClusterRules() {}
 
@@ -50,6 +66,86 @@ public final class ClusterRules {
             rules.add(toAll(Protocol.TCP, port, new Source.Range("::/0"), "published"));
         }
         return rules;
+    }
+
+    /// The rules that open ports to everybody.
+    ///
+    /// @param why who wants them
+    public static List<FirewallRule> published(Collection<PortRange> ports, String why) {
+        var rules = new ArrayList<FirewallRule>();
+        for (PortRange range : ports) {
+            for (Source from : EVERYBODY) {
+                rules.add(
+                        new FirewallRule(
+                                range.protocol(),
+                                range.first(),
+                                range.last(),
+                                Members.ALL,
+                                from,
+                                why));
+            }
+        }
+        if (!rules.isEmpty()) {
+            rules.add(TOO_BIG);
+        }
+        return rules;
+    }
+
+    /// The rules that a cluster with several sites needs too. Workers have no rule of their own: they may be thousands, or
+    /// behind a router whose address changes. TLS and WireGuard decide who is a member.
+    ///
+    /// @param managers the public addresses of the other sites' managers
+    public static List<FirewallRule> betweenSites(Collection<String> managers) {
+        var rules =
+                new ArrayList<>(
+                        published(
+                                List.of(new PortRange(Protocol.UDP, WIREGUARD, SITES)),
+                                "tunnels between sites"));
+        EVERYBODY.forEach(from -> rules.add(toManagers(CLUSTER, from, "nodes of other sites")));
+        for (String address : managers) {
+            var from = new Source.Range(address + (address.contains(":") ? "/128" : "/32"));
+            rules.add(toManagers(API, from, "a manager of another site"));
+            rules.add(toManagers(RAFT, from, "a manager of another site"));
+        }
+        return rules;
+    }
+
+    /// The rules of `belt monitor`.
+    ///
+    /// @param operators address ranges of the cluster's operators
+    /// @param port Grafana's
+    /// @param scrapes whether a member fetches the metrics of all others
+    public static List<FirewallRule> monitor(
+            Collection<String> operators, int port, boolean scrapes) {
+        var rules = new ArrayList<FirewallRule>();
+        for (String range : operators) {
+            rules.add(toAll(Protocol.TCP, port, new Source.Range(range), "monitor: Grafana"));
+        }
+        if (scrapes) {
+            rules.add(
+                    toAll(Protocol.TCP, API, new Source.Cluster(Members.ALL), "monitor: metrics"));
+        }
+        return rules;
+    }
+
+    /// The address ranges that a firewall admits to the API of all machines.
+    public static List<String> operators(Collection<FirewallRule> rules) {
+        var ranges = new ArrayList<String>();
+        for (FirewallRule rule : rules) {
+            if (rule.from() instanceof Source.Range(var cidr)
+                    && cidr.contains("/")
+                    && rule.admitsTheSame(toAll(Protocol.TCP, API, rule.from(), ""))) {
+                ranges.add(cidr);
+            }
+        }
+        return ranges.stream().distinct().toList();
+    }
+
+    /// Whether a range has a port of beltd's that is not for everybody.
+    public static boolean isBelts(PortRange range) {
+        return Stream.of(API, CLUSTER, RAFT, PROBES)
+                        .anyMatch(port -> range.covers(Protocol.TCP, port))
+                || Stream.of(PROBES, VXLAN).anyMatch(port -> range.covers(Protocol.UDP, port));
     }
 
     private static FirewallRule toAll(Protocol protocol, int port, Source from, String why) {

@@ -5,8 +5,8 @@ import java.util.Locale;
 /// Inbound traffic allowed to a cluster's machines. Traffic that no rule allows is blocked.
 ///
 /// @param protocol the protocol
-/// @param fromPort the first port; 0 for ICMP
-/// @param toPort the last port
+/// @param fromPort the first port; for ICMP the type, or 0 for all. A provider that cannot tell types apart admits all
+/// @param toPort the last port; for ICMP the code
 /// @param to the machines that it applies to
 /// @param from the source
 /// @param why its purpose
@@ -31,16 +31,33 @@ public record FirewallRule(
         record Cluster(Members members) implements Source {}
 
         /// An address range, `203.0.113.7/32`.
-        record Range(String cidr) implements Source {}
+        record Range(String cidr) implements Source {
+            public boolean isEverybody() {
+                return cidr.endsWith("/0");
+            }
+        }
+    }
+
+    /// Whether both are equal but for their purpose.
+    public boolean admitsTheSame(FirewallRule other) {
+        return equals(
+                new FirewallRule(
+                        other.protocol, other.fromPort, other.toPort, other.to, other.from, why));
+    }
+
+    /// `tcp 2377`, `udp 51820-51821`, `icmp`, `icmp 3/4`.
+    public String traffic() {
+        String name = protocol.name().toLowerCase(Locale.ROOT);
+        if (protocol == Protocol.ICMP) {
+            return fromPort == 0 && toPort == 0 ? name : name + " " + fromPort + "/" + toPort;
+        }
+        return name + " " + (fromPort == toPort ? fromPort : fromPort + "-" + toPort);
     }
 
     /// `tcp 2377 to all from the cluster`.
     @Override
     public String toString() {
-        String ports =
-                protocol == Protocol.ICMP
-                        ? ""
-                        : " " + (fromPort == toPort ? fromPort : fromPort + "-" + toPort);
+
         String target = to == Members.ALL ? "all" : "managers";
         String source =
                 switch (from) {
@@ -48,11 +65,6 @@ public record FirewallRule(
                             members == Members.ALL ? "the cluster" : "managers";
                     case Source.Range(var cidr) -> cidr;
                 };
-        return protocol.name().toLowerCase(Locale.ROOT)
-                + ports
-                + " to "
-                + target
-                + " from "
-                + source;
+        return traffic() + " to " + target + " from " + source;
     }
 }

@@ -7,12 +7,14 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.cli.term.Tint;
+import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.Providers;
 import belt.operations.firewall.ClusterFirewall;
 import belt.operations.firewall.FirewallChange;
+import belt.operations.firewall.SiteRules;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.invocation.Risk;
 import belt.operations.machine.AddressRange;
@@ -20,15 +22,13 @@ import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OperatorAddress;
 import belt.provider.Capability;
 import belt.provider.MachineProvider;
+import belt.provider.PortRange;
 import belt.provider.ProviderType;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /// `belt firewall plan` and `belt firewall apply`.
 final class Firewall implements Command {
@@ -41,7 +41,8 @@ final class Firewall implements Command {
                             "from where SSH and the API are reached (the address that machines see you by)");
     private final Opt<List<String>> publish =
             Opt.commaList("--publish", "PORT")
-                    .help("ports that are open to everybody, or none (those that are open now)");
+                    .help(
+                            "ports that you open to everybody, as 80, 53/udp or 8000-8099, or none (those that are open now)");
 
     /// @param apply whether it is carried out
     Firewall(boolean apply) {
@@ -65,11 +66,12 @@ final class Firewall implements Command {
                 .example(
                         "belt firewall "
                                 + (apply ? "apply" : "plan")
-                                + " --admin-cidr 203.0.113.7,2001:db8:7::/64 --publish 80,443",
+                                + " --admin-cidr 203.0.113.7,2001:db8:7::/64 --publish 80,53/udp",
                         "for these addresses, and two ports open to everybody")
                 .note(
                         "Members reach each other on 7946, 4789/udp, 51820/udp and by ICMP, and managers on 2376 and 2377; managers"
-                                + " reach each other on 2378. From your address: SSH and 2376. All else is kept out. Your address"
+                                + " reach each other on 2378. From your address: SSH and 2376. The rules of belt up, belt monitor and of several sites"
+                                + " stay. All else is kept out. Your address"
                                 + " is what a machine sees over SSH, else what BELT_ADDRESS_URL answers"
                                 + " (https://checkip.amazonaws.com; none asks nobody). What firewall apply --admin-cidr says is"
                                 + " remembered until belt cluster update admin-cidr= forgets it.");
@@ -78,22 +80,23 @@ final class Firewall implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        List<Integer> ports = ports(call);
+        List<PortRange> ports = ports(call);
         List<ProviderType> types = types(clusterContext);
-        Optional<Set<String>> managers = managers(call, clusterContext);
+        refreshAddresses(call, clusterContext);
+        Optional<List<NodeSummary>> nodes = nodes(call, clusterContext);
         boolean changed = false;
         for (ProviderType type : types) {
             List<String> ranges = ranges(call, clusterContext, type);
             try (MachineProvider provider = clusterContext.open(type.name())) {
                 var firewall =
                         new ClusterFirewall(
+                                clusterContext,
                                 provider,
-                                clusterContext.cluster().inventory().machines(),
                                 ranges,
                                 call.values().given(publish)
                                         ? Optional.of(ports)
                                         : Optional.empty(),
-                                managers);
+                                nodes);
                 ClusterFirewall.Plan plan = firewall.plan();
                 call.out().list(view(), plan.rows());
                 if (!apply || call.planning()) {
@@ -101,6 +104,7 @@ final class Firewall implements Command {
                     continue;
                 }
                 if (plan.isEmpty()) {
+                    firewall.record();
                     remember(call, clusterContext, type, ranges);
                     continue;
                 }
@@ -123,6 +127,15 @@ final class Firewall implements Command {
             call.out().say("nothing to do");
         }
         return Exit.DONE;
+    }
+
+    /// Rules between sites name the managers' addresses, which a start at the provider's console changes.
+    private void refreshAddresses(Call call, ClusterContext clusterContext) {
+        if (apply && !call.planning() && new SiteRules(clusterContext).exist()) {
+            try (var _ = MachineOperations.lock(clusterContext, "firewall apply")) {
+                MachineOperations.refreshed(clusterContext, true);
+            }
+        }
     }
 
     private void remember(
@@ -176,19 +189,15 @@ final class Firewall implements Command {
         return seen.ranges();
     }
 
-    /// Names of the managers; empty if there is no cluster yet, or none of it answers.
-    private static Optional<Set<String>> managers(Call call, ClusterContext clusterContext)
+    /// The cluster's nodes; empty if there is no cluster yet, or none of it answers.
+    private static Optional<List<NodeSummary>> nodes(Call call, ClusterContext clusterContext)
             throws InterruptedException {
         boolean none = !Files.exists(clusterContext.cluster().folder().resolve("certs"));
         if (none || clusterContext.cluster().inventory().machines().isEmpty()) {
             return Optional.empty();
         }
         try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
-            return Optional.of(
-                    apis.manager().client().nodes().stream()
-                            .filter(node -> node.manager())
-                            .map(node -> node.hostname())
-                            .collect(Collectors.toSet()));
+            return Optional.of(apis.manager().client().nodes());
         } catch (BeltException e) {
             call.out()
                     .say(
@@ -198,29 +207,20 @@ final class Firewall implements Command {
         }
     }
 
-    private List<Integer> ports(Call call) {
+    private List<PortRange> ports(Call call) {
         List<String> words = call.get(publish);
-        if (words.equals(List.of(NONE))) {
-            return List.of();
-        }
-        var ports = new ArrayList<Integer>();
-        for (String word : words) {
-            ports.add(port(word));
-        }
-        return ports;
+        return words.equals(List.of(NONE))
+                ? List.of()
+                : words.stream().map(Firewall::port).toList();
     }
 
-    private static int port(String text) {
-        try {
-            int port = Integer.parseInt(text);
-            if (port > 0 && port < 65_536) {
-                return port;
-            }
-        } catch (NumberFormatException _) {
-            // reported below
-        }
-        throw new BeltException.InvalidInput(
-                RequestProblem.BAD_VALUE, "--publish: '" + text + "' is no port and not " + NONE);
+    private static PortRange port(String text) {
+        return PortRange.find(text)
+                .orElseThrow(() ->
+                        new BeltException.InvalidInput(
+                                        RequestProblem.BAD_VALUE,
+                                        "--publish: '" + text + "' is no port and not " + NONE)
+                                .withDetail("such as 80, 53/udp or 8000-8099/tcp"));
     }
 
     private static View<FirewallChange> view() {

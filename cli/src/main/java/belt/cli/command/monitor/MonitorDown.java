@@ -7,6 +7,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.monitor.MonitorRules;
 import belt.operations.monitor.MonitorStack;
 
 /// `belt monitor down`.
@@ -22,7 +23,11 @@ final class MonitorDown implements Command {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
             var monitor = new MonitorStack(clusterContext, apis.manager().client());
-            new MonitorChange(monitor.removal(), monitor.pushWithout()).run(call, apis);
+            new MonitorChange(
+                            monitor.removal(),
+                            monitor.pushWithout(),
+                            new MonitorRules(clusterContext).removal())
+                    .run(call, apis);
             call.out().result(Result.of("monitor", call.cluster().name(), "removed"));
             return Exit.DONE;
         }

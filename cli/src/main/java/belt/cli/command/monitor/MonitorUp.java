@@ -10,6 +10,7 @@ import belt.cli.output.Result;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.monitor.MonitorRules;
 import belt.operations.monitor.MonitorStack;
 import belt.operations.stack.StackPlan;
 import belt.operations.stack.StackSpec;
@@ -55,7 +56,11 @@ final class MonitorUp implements Command {
                             : MonitorStack.Database.PROMETHEUS;
             StackSpec wanted = monitor.spec(database, node.name(), call.get(port));
             StackPlan plan = monitor.plan(wanted);
-            new MonitorChange(plan, monitor.pushWith(database, node.name())).run(call, apis);
+            new MonitorChange(
+                            plan,
+                            monitor.pushWith(database),
+                            new MonitorRules(clusterContext).plan(database, node, call.get(port)))
+                    .run(call, apis);
             if (call.planning()) {
                 return Exit.DONE;
             }

@@ -98,7 +98,7 @@ final class NodeAccept implements Command {
                                     + call.cluster().name()
                                     + "?");
             try (Progress progress = call.progress("accept")) {
-                prepare(clusterContext, progress, candidates);
+                prepare(clusterContext, client, progress, candidates);
                 progress.expect(candidates.size());
                 for (Candidate each : candidates) {
                     call.interrupts().check();
@@ -173,12 +173,15 @@ final class NodeAccept implements Command {
     /// A manager serves the API and needs a certificate for it that only the operator can issue. Provisioning over SSH
     /// installs it, and checks the rest of the machine.
     private static void prepare(
-            ClusterContext clusterContext, Progress progress, List<Candidate> candidates)
+            ClusterContext clusterContext,
+            ClusterClient client,
+            Progress progress,
+            List<Candidate> candidates)
             throws InterruptedException {
         List<Machine> machines =
                 candidates.stream().flatMap(each -> each.machine().stream()).toList();
         progress.expect(machines.size());
-        new ManagerRules(clusterContext).add(machines);
+        new ManagerRules(clusterContext).add(machines, client);
         new ClusterSsh(clusterContext.invocation(), clusterContext.cluster()).pin(machines);
         OutcomeSummary.require(
                 new NodeProvisioning(clusterContext, progress).provision(machines),

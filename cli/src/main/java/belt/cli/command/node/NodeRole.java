@@ -84,7 +84,7 @@ final class NodeRole implements Command {
         }
         var rules = new ManagerRules(ClusterContext.of(call.invocation(), call.cluster()));
         if (up) {
-            rules.add(name);
+            rules.add(name, client);
         }
         apis.changes(client).changeNode(node.id(), spec -> spec.put(role(), "Role"));
         if (up) {

@@ -80,7 +80,7 @@ final class NodeUpdate implements Command {
                 }
                 var rules = new ManagerRules(ClusterContext.of(call.invocation(), call.cluster()));
                 if (call.find(role).filter(wanted -> wanted == Role.MANAGER).isPresent()) {
-                    rules.add(node.hostname());
+                    rules.add(node.hostname(), manager.client());
                 }
                 apis.changes(manager.client()).changeNode(node.id(), live -> changed(call, live));
                 if (call.find(role).filter(wanted -> wanted == Role.WORKER).isPresent()) {

@@ -26,6 +26,7 @@ import belt.operations.up.ComposePart;
 import belt.operations.up.CpuCheck;
 import belt.operations.up.CurrentState;
 import belt.operations.up.Feasibility;
+import belt.operations.up.FileRules;
 import belt.operations.up.FileSites;
 import belt.operations.up.ReplacedNodes;
 import belt.operations.up.UnmanagedObjects;
@@ -101,7 +102,7 @@ final class Up implements Command {
                     ClusterContext.begin(call.invocation(), file.name(), driver, Map.of());
             CpuCheck.check(file, CurrentState.NOTHING, planned);
             FileSites.check(file, CurrentState.NOTHING, List.of(), planned);
-            return Comparison.ofNew(file, compose);
+            return Comparison.ofNew(file, compose, planned);
         }
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), existing(call, file));
         try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
@@ -150,6 +151,7 @@ final class Up implements Command {
             }
             joined.addAll(joined(agreed.steps()));
         }
+        new FileRules(file, compose, clusterContext).finish(apis);
         JoinCheck paths = JoinCheck.start(clusterContext, apis, joined);
         try (Progress progress = call.progress("up")) {
             new Convergence(call.invocation(), apis)

@@ -68,6 +68,10 @@ final class AwsOptions {
                     of("use-ebs-optimized-instance", "EBS optimisation"),
                     of("http-endpoint", "metadata service: enabled or disabled").usually("enabled"),
                     of("http-tokens", "IMDSv2: required or optional").usually("required"),
+                    of(
+                                    "http-put-response-hop-limit",
+                                    "how far the metadata service's token travels; 1 keeps it from containers")
+                            .usually("3"),
                     of("http-protocol-ipv6", "metadata service over IPv6: enabled or disabled"),
                     of(ProviderOptions.USER_DATA, "file with cloud-init").env("AWS_USERDATA"),
                     ProviderOption.of(

@@ -55,6 +55,7 @@ record AwsSettings(
         options.number("root-size", 16, 1, 65_536);
         options.number("ssh-port", 22, 1, 65_535);
         options.number("retries", 5, 0, 100);
+        hopLimit();
         options.number("ipv6-address-count", 0, 0, 15);
         options.number("block-duration-minutes", 0, 0, 360);
         oneOf("http-tokens", "required", "optional");
@@ -151,6 +152,12 @@ record AwsSettings(
 
     int attempts() {
         return options.number("retries", 5, 0, 100) + 1;
+    }
+
+    /// The metadata service's answer passes two routers on its way to a task with a published port: the node, and the
+    /// namespace of the ingress network.
+    int hopLimit() {
+        return options.number("http-put-response-hop-limit", 3, 1, 64);
     }
 
     int sshPort() {

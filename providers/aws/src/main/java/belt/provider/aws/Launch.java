@@ -39,7 +39,7 @@ final class Launch {
                         .instanceType(spec.size())
                         .ebsOptimized(options.has("use-ebs-optimized-instance"))
                         .monitoring(each -> each.enabled(options.has("monitoring")))
-                        .metadataOptions(metadata(options))
+                        .metadataOptions(metadata(settings))
                         .networkInterfaces(networkInterface(spec, settings))
                         .blockDeviceMappings(
                                 BlockDeviceMapping.builder()
@@ -72,13 +72,13 @@ final class Launch {
         });
     }
 
-    private static InstanceMetadataOptionsRequest metadata(ProviderOptions options) {
+    private static InstanceMetadataOptionsRequest metadata(AwsSettings settings) {
+        ProviderOptions options = settings.options();
         var metadata =
                 InstanceMetadataOptionsRequest.builder()
                         .httpTokens(options.get("http-tokens", "required"))
                         .httpEndpoint(options.get("http-endpoint", "enabled"))
-                        // containers on the node are one hop further away
-                        .httpPutResponseHopLimit(2);
+                        .httpPutResponseHopLimit(settings.hopLimit());
         options.find("http-protocol-ipv6").ifPresent(metadata::httpProtocolIpv6);
         return metadata.build();
     }

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -76,12 +77,13 @@ final class Rules {
 
     /// A rule in EC2's form.
     static IpPermission permission(FirewallRule rule, SecurityGroupRules.Ids ids) {
-        boolean icmp = rule.protocol() == Protocol.ICMP;
+        boolean all =
+                rule.protocol() == Protocol.ICMP && rule.fromPort() == 0 && rule.toPort() == 0;
         var permission =
                 IpPermission.builder()
                         .ipProtocol(rule.protocol().name().toLowerCase(Locale.ROOT))
-                        .fromPort(icmp ? ALL_ICMP : rule.fromPort())
-                        .toPort(icmp ? ALL_ICMP : rule.toPort());
+                        .fromPort(all ? ALL_ICMP : rule.fromPort())
+                        .toPort(all ? ALL_ICMP : rule.toPort());
         String why = description(rule.why());
         switch (rule.from()) {
             case Source.Cluster(var members) ->
@@ -156,10 +158,11 @@ final class Rules {
 
     private static FirewallRule rule(
             IpPermission permission, Protocol protocol, Members to, Source source, String why) {
-        boolean icmp = protocol == Protocol.ICMP;
-        int from = icmp || permission.fromPort() == null ? 0 : permission.fromPort();
-        int last = icmp || permission.toPort() == null ? 0 : permission.toPort();
-        return new FirewallRule(protocol, from, last, to, source, why);
+        int from = Objects.requireNonNullElse(permission.fromPort(), ALL_ICMP);
+        int last = Objects.requireNonNullElse(permission.toPort(), ALL_ICMP);
+        return from == ALL_ICMP
+                ? new FirewallRule(protocol, 0, 0, to, source, why)
+                : new FirewallRule(protocol, from, last, to, source, why);
     }
 
     private static Optional<Protocol> protocol(String word) {

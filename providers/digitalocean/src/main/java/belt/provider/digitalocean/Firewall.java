@@ -34,7 +34,8 @@ final class Firewall {
         this.rules = new FirewallRules(cluster);
     }
 
-    private record Existing(String id, List<FirewallRule> rules) {}
+    /// @param json as DigitalOcean has it
+    private record Existing(String id, List<FirewallRule> rules, JsonObject json) {}
 
     /// Letters, digits, dots and hyphens; the `_` of the encoding for tags is not allowed.
     private String name(Members members) {
@@ -59,7 +60,8 @@ final class Firewall {
                                     members,
                                     new Existing(
                                             each.get("id").getAsString(),
-                                            rules.read(each, members)));
+                                            rules.read(each, members),
+                                            each));
                         }
                     }
                     return called;
@@ -105,6 +107,7 @@ final class Firewall {
             if (old == null) {
                 create(body, members);
             } else {
+                FirewallRules.keepForeign(old.json(), body);
                 api.patiently(() -> api.call("PUT", PATH + "/" + old.id(), body));
             }
         }

@@ -7,6 +7,7 @@ import belt.provider.FirewallRule.Source;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -50,6 +51,10 @@ record FirewallRules(String cluster) {
     }
 
     private static void add(JsonObject sources, String kind, String source) {
+        add(sources, kind, new JsonPrimitive(source));
+    }
+
+    private static void add(JsonObject sources, String kind, JsonElement source) {
         if (!sources.has(kind)) {
             sources.add(kind, new JsonArray());
         }
@@ -125,6 +130,38 @@ record FirewallRules(String cluster) {
         return kind.equals("tags") && word.equalsIgnoreCase(tag(Members.MANAGERS))
                 ? new Source.Cluster(Members.MANAGERS)
                 : new Source.Range(word);
+    }
+
+    /// Carries what belt has no words for from a firewall to the one that replaces it: single droplets that it applies
+    /// to, outbound rules, and the kind of each source that is no address, such as a load balancer.
+    static void keepForeign(JsonObject old, JsonObject next) {
+        for (String member : List.of("droplet_ids", "outbound_rules")) {
+            if (old.get(member) instanceof JsonArray kept && !kept.isEmpty()) {
+                next.add(member, kept);
+            }
+        }
+        for (JsonElement rule : Api.list(old, "inbound_rules", "a firewall")) {
+            for (var kind : rule.getAsJsonObject().getAsJsonObject("sources").entrySet()) {
+                if (!kind.getKey().equals("addresses")
+                        && kind.getValue() instanceof JsonArray all) {
+                    all.forEach(source -> restore(next, kind.getKey(), source));
+                }
+            }
+        }
+    }
+
+    /// {@link #read} has made an address of the source.
+    private static void restore(JsonObject firewall, String kind, JsonElement source) {
+        for (JsonElement rule : firewall.getAsJsonArray("inbound_rules")) {
+            JsonObject sources = rule.getAsJsonObject().getAsJsonObject("sources");
+            if (sources.get("addresses") instanceof JsonArray addresses
+                    && addresses.remove(new JsonPrimitive(source.getAsString()))) {
+                add(sources, kind, source);
+                if (addresses.isEmpty()) {
+                    sources.remove("addresses");
+                }
+            }
+        }
     }
 
     /// The key by which two rules are equal here.

@@ -1,0 +1,166 @@
+package belt.operations.up;
+
+import java.util.stream.Stream;
+import belt.operations.firewall.SiteRules;
+import belt.operations.api.Apis;
+import belt.client.ServiceSummary;
+import belt.client.PublishedPort;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.file.ClusterFile;
+import belt.operations.firewall.KeptRules;
+import belt.operations.firewall.Purpose;
+import belt.operations.firewall.RuleChange;
+import belt.provider.ClusterRules;
+import belt.provider.FirewallRule;
+import belt.provider.FirewallRule.Protocol;
+import belt.provider.PortRange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// What `up` does to the firewalls: it opens the ports that the file and its compose files publish, closes those that
+/// they no longer publish, and repairs the rules between sites.
+///
+/// @param file the cluster's file
+/// @param compose its compose files
+/// @param clusterContext the cluster
+public record FileRules(ClusterFile file, ComposePart compose, ClusterContext clusterContext) {
+    private static final int SSH = 22;
+
+    /// A plan with the steps for the firewalls. Rules between sites come first, since the managers may need them to
+    /// agree; ports come last, when every provider has its firewall.
+    List<UpStep> around(List<UpStep> steps, CurrentState currentState, Apis apis)
+            throws InterruptedException {
+        Set<String> managers =
+                currentState.nodes().entrySet().stream()
+                        .filter(node -> node.getValue().manager())
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet());
+        var all = new ArrayList<UpStep>();
+        new SiteRules(clusterContext)
+                .plan(currentState.nodes().keySet(), managers)
+                .forEach(change -> all.add(new UpStep.SetSiteRules(change, managers)));
+        all.addAll(steps);
+        if (!UpPlanner.isOutOfSight(file, currentState)) {
+            all.addAll(ports(currentState.services().isEmpty() ? Map.of() : live(apis)));
+        }
+        return all;
+    }
+
+    /// The same for a cluster that does not exist yet.
+    List<UpStep> aroundNew(List<UpStep> steps) throws InterruptedException {
+        return Stream.concat(steps.stream(), ports(Map.of()).stream()).toList();
+    }
+
+    /// Opens the ports that the cluster has chosen, once the services exist.
+    public void finish(Apis apis) throws InterruptedException {
+        finish(live(apis));
+    }
+
+    void finish(Map<String, List<PublishedPort>> live) throws InterruptedException {
+        var kept = new KeptRules(clusterContext);
+        for (String provider : providers()) {
+            List<FirewallRule> wanted = wanted(provider, live);
+            if (!kept.isSet(provider, Purpose.PUBLISHED, wanted)) {
+                RuleChange change = kept.set(provider, Purpose.PUBLISHED, wanted);
+                if (!change.isEmpty()) {
+                    clusterContext.invocation().out().say(change.line());
+                }
+            }
+        }
+    }
+
+    /// @param live the ports that each service has now, by its name
+    List<UpStep> ports(Map<String, List<PublishedPort>> live) throws InterruptedException {
+        var steps = new ArrayList<UpStep>();
+        List<String> unchosen = unchosen(live);
+        for (String provider : providers()) {
+            RuleChange change =
+                    new KeptRules(clusterContext).plan(provider, Purpose.PUBLISHED, wanted(provider, live));
+            if (!change.isEmpty()) {
+                steps.add(new UpStep.SetPorts(change));
+            }
+            if (!unchosen.isEmpty()) {
+                steps.add(new UpStep.OpenChosenPorts(provider, unchosen));
+            }
+        }
+        return steps;
+    }
+
+    /// The services with a port of the mesh whose number is not known.
+    private List<String> unchosen(Map<String, List<PublishedPort>> live) {
+        return compose.publicPorts().entrySet().stream()
+                .filter(service ->
+                        service.getValue().stream()
+                                .anyMatch(port -> !port.host() && number(service.getKey(), port, live) == 0))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private Map<String, List<PublishedPort>> live(Apis apis) throws InterruptedException {
+        return providers().isEmpty() || unchosen(Map.of()).isEmpty()
+                ? Map.of()
+                : apis.manager().client().services().stream()
+                        .collect(Collectors.toMap(ServiceSummary::name, ServiceSummary::ports));
+    }
+
+    /// Also those whose machines the file does not name: the mesh answers on every node.
+    private Set<String> providers() {
+        var kept = new KeptRules(clusterContext);
+        var providers = new TreeSet<>(kept.providers());
+        file.machines().stream()
+                .map(ClusterFile.Machines::provider)
+                .filter(kept::hasFirewall)
+                .forEach(providers::add);
+        return providers;
+    }
+
+    private List<FirewallRule> wanted(String provider, Map<String, List<PublishedPort>> live) {
+        var ports = new ArrayList<PortRange>();
+        compose.publicPorts()
+                .forEach((service, published) -> {
+                    for (PublishedPort port : published) {
+                        PortRange.find(number(service, port, live) + "/" + port.protocol())
+                                .filter(range -> mayOpen(provider, service, range))
+                                .ifPresent(ports::add);
+                    }
+                });
+        return ClusterRules.published(PortRange.joined(ports), "published by belt up");
+    }
+
+    /// Wherever the service does not get such a port, the rule would expose what else listens there.
+    private boolean mayOpen(String provider, String service, PortRange port) {
+        boolean reserved = port.covers(Protocol.TCP, SSH) || ClusterRules.isBelts(port);
+        if (reserved) {
+            clusterContext
+                    .invocation()
+                    .out()
+                    .warnOnce(
+                            "port "
+                                    + port
+                                    + " of "
+                                    + service
+                                    + " stays closed at "
+                                    + provider
+                                    + ": the nodes use it themselves");
+        }
+        return !reserved;
+    }
+
+    /// 0 if it is not known.
+    private static int number(
+            String service, PublishedPort port, Map<String, List<PublishedPort>> live) {
+        if (port.published() > 0 || port.host()) {
+            return port.published();
+        }
+        return live.getOrDefault(service, List.of()).stream()
+                .filter(each -> each.target() == port.target() && !each.host())
+                .filter(each -> each.protocol().equals(port.protocol()))
+                .mapToInt(PublishedPort::published)
+                .max()
+                .orElse(0);
+    }
+}

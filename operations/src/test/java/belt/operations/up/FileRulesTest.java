@@ -1,0 +1,168 @@
+package belt.operations.up;
+
+import static belt.operations.firewall.FirewallWorld.AWS;
+import static belt.operations.firewall.FirewallWorld.EAST;
+import static belt.operations.firewall.FirewallWorld.OCEAN;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import belt.client.PublishedPort;
+import belt.core.BeltException;
+import belt.operations.file.ClusterFile;
+import belt.operations.file.ClusterFileReader;
+import belt.operations.firewall.FirewallWorld;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The ports of a cluster's file at the clouds' firewalls.
+class FileRulesTest {
+    @TempDir Path folder;
+    private FirewallWorld world;
+
+    @BeforeEach
+    void begin() {
+        world = new FirewallWorld(folder);
+    }
+
+    @AfterEach
+    void end() {
+        world.close();
+    }
+
+    private FileRules rules(String provider, String ports, String more)
+            throws InterruptedException {
+        ClusterFile file =
+                ClusterFileReader.parse(
+                        "belt.yaml",
+                        """
+                        cluster: demo
+                        provider: %s
+                        machines: [{name: a, role: manager, size: any}]
+                        services: {web: {image: hello, ports: [%s]}}
+                        %s
+                        """
+                                .formatted(provider, ports, more));
+        return new FileRules(
+                file, ComposePart.of(world.context.invocation(), file, false), world.context);
+    }
+
+    private static List<String> lines(List<UpStep> steps) {
+        return steps.stream().map(UpStep::line).toList();
+    }
+
+    /// @return the plan's lines
+    private List<String> up(String provider, String ports) throws InterruptedException {
+        FileRules rules = rules(provider, ports, "");
+        List<String> plan = lines(rules.ports(Map.of()));
+        rules.finish(Map.of());
+        return plan;
+    }
+
+    @Test
+    void portsAreOpenWhileTheFileHasThem() throws InterruptedException {
+        world.create(AWS, EAST, "a");
+        List<String> before = world.ec2Rules(EAST);
+        assertThat(up(AWS, "'80:80', '53:53/udp'"))
+                .containsExactly("+ firewall aws  open 80/tcp, 53/udp to everybody");
+        assertThat(world.ec2Rules(EAST))
+                .containsAll(before)
+                .contains("tcp 80 from 0.0.0.0/0", "udp 53 from ::/0", "icmp 3-4 from 0.0.0.0/0");
+        assertThat(up(AWS, "'80:80', '53:53/udp'")).isEmpty();
+        assertThat(up(AWS, "'80:80', '443:80@host'"))
+                .containsExactly(
+                        "~ firewall aws  open 443/tcp to everybody; close 53/udp to everybody");
+        assertThat(up(AWS, ""))
+                .containsExactly("- firewall aws  close 80/tcp, 443/tcp to everybody");
+        assertThat(world.ec2Rules(EAST)).isEqualTo(before);
+    }
+
+    @Test
+    void theSameAtDigitalOcean() throws InterruptedException {
+        world.create(OCEAN, "fra1", "a");
+        List<String> before = world.oceanRules();
+        up(OCEAN, "'53:53/udp'");
+        assertThat(world.oceanRules()).contains("udp 53 from { addresses :[ 0.0.0.0/0 , ::/0 ]}");
+        assertThat(world.oceanRules()).anyMatch(rule -> rule.matches("icmp .*0.0.0.0/0.*"));
+        assertThat(up(OCEAN, "'53:53/udp'")).isEmpty();
+        up(OCEAN, "");
+        assertThat(world.oceanRules()).containsExactlyInAnyOrderElementsOf(before);
+    }
+
+    @Test
+    void whatTheOperatorOpenedStaysWhetherBeforeOrAfterTheFile() throws InterruptedException {
+        world.create(AWS, EAST, "a");
+        world.apply(AWS, "192.0.2.7/32", Optional.of(List.of("80", "5000/udp")));
+        assertThat(up(AWS, "'80:80', '81:80', '82:80'"))
+                .containsExactly("+ firewall aws  open 81/tcp, 82/tcp to everybody");
+        world.apply(AWS, "192.0.2.7/32", Optional.of(List.of("80", "81", "5000/udp")));
+        world.apply(AWS, "192.0.2.8/32", Optional.empty());
+        assertThat(world.ec2Rules(EAST)).contains("tcp 82 from 0.0.0.0/0");
+        assertThat(up(AWS, "")).containsExactly("- firewall aws  close 82/tcp to everybody");
+        assertThat(world.ec2Rules(EAST))
+                .contains("tcp 80 from 0.0.0.0/0", "tcp 81 from ::/0", "udp 5000 from 0.0.0.0/0")
+                .contains("icmp 3-4 from 0.0.0.0/0");
+    }
+
+    @Test
+    void aNewRegionGetsThePorts() throws InterruptedException {
+        world.create(AWS, EAST, "a");
+        up(AWS, "'80:80'");
+        world.create(AWS, "eu-west-1", "b");
+        assertThat(world.ec2Rules("eu-west-1")).contains("tcp 80 from 0.0.0.0/0");
+    }
+
+    @Test
+    void theStacksPortsCountExceptThoseForOneAddress() throws IOException, InterruptedException {
+        Path compose =
+                Files.writeString(
+                        folder.resolve("compose.yaml"),
+                        """
+                        services:
+                          app:
+                            image: hello
+                            ports: ["9000-9099:9000-9099/udp", "127.0.0.1:5432:5432", "80", "22:22"]
+                        """);
+        FileRules rules = rules(AWS, "", "compose: " + compose);
+        assertThat(lines(rules.aroundNew(List.of())))
+                .containsExactly(
+                        "+ firewall aws  open 9000-9099/udp to everybody",
+                        "+ firewall aws  open the ports that the cluster chooses for demo_app to everybody");
+        assertThat(world.said)
+                .contains(
+                        "warning: port 22/tcp of demo_app stays closed at aws: the nodes use it themselves");
+        world.create(AWS, EAST, "a");
+        var live = Map.of("demo_app", List.of(new PublishedPort(30_000, 80, "tcp", false)));
+        rules.finish(live);
+        assertThat(world.ec2Rules(EAST))
+                .filteredOn(rule -> rule.endsWith("::/0"))
+                .containsExactlyInAnyOrder("tcp 30000 from ::/0", "udp 9000-9099 from ::/0");
+        assertThat(rules.ports(live)).isEmpty();
+    }
+
+    @Test
+    void aClusterWithoutAFirewallGetsNone() throws InterruptedException {
+        world.create(AWS, EAST, "a");
+        world.ec2.removeGroup(EAST, "belt-demo");
+        assertThat(up(AWS, "'80:80'")).isEmpty();
+        assertThat(world.said)
+                .contains(
+                        "warning: the cluster has no firewall of belt's at aws; in one of your own, open 80/tcp to everybody");
+    }
+
+    @Test
+    void aDamagedRecordIsNamed() throws InterruptedException {
+        world.context.cluster().write("firewall.json", "{");
+        FileRules rules = rules(AWS, "'80:80'", "");
+        assertThatThrownBy(() -> rules.ports(Map.of()))
+                .isInstanceOf(BeltException.class)
+                .hasMessageContaining("firewall.json cannot be read");
+    }
+}
