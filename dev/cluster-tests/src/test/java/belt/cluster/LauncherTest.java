@@ -78,12 +78,68 @@ class LauncherTest {
         assertThat(start()).isEqualTo(new Result(0, "runs C.UTF-8\n", ""));
     }
 
+    @Test
+    void theCommitFollowsGitWithoutABuild() throws Exception {
+        makeARepository();
+        assertThat(start().out()).isEqualTo("-Dbelt.commit=" + git("rev-parse --short=8 HEAD"));
+        git("commit -q --allow-empty -m second");
+        age(clone.resolve(CLI + "commit"), 10);
+        assertThat(start().out()).isEqualTo("-Dbelt.commit=" + git("rev-parse --short=8 HEAD"));
+    }
+
+    @Test
+    void aBundleOfChangesIsBuiltAgainOnceTheyAreCommitted() throws Exception {
+        makeARepository();
+        write(BUNDLE + "commit", "0123abcd.changed\n");
+        assertThat(start()).isEqualTo(failedBuild());
+    }
+
+    @Test
+    void onlyChangedSourcesMarkTheCommit() throws Exception {
+        makeARepository();
+        String head = git("rev-parse --short=8 HEAD");
+        write("README.md", "");
+        write("cli/src/test/SomeTest.java", "");
+        assertThat(shell("dev/commit cli")).isEqualTo(head);
+        write("cli/src/Other.java", "");
+        assertThat(shell("dev/commit cli")).isEqualTo(head.strip() + ".changed\n");
+        assertThat(shell("rm -rf .git; dev/commit cli")).isEmpty();
+    }
+
+    /// A built clone whose `java` prints the commit that it is told.
+    private void makeARepository() throws Exception {
+        copy("dev/commit");
+        copy("cluster-runtime/daemon/src/build/commit");
+        write(".gitignore", "target\n");
+        write("jdk/bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\" | grep belt.commit\n");
+        assertThat(clone.resolve("jdk/bin/java").toFile().setExecutable(true)).isTrue();
+        write(CLI + "java-home", clone.resolve("jdk") + "\n");
+        write(CLI + "commit", "0123abcd\n");
+        age(clone.resolve(CLI + "commit"), 10);
+        write(BUNDLE + "commit", "0123abcd\n");
+        git("init -q");
+        git("add .");
+        git("commit -q -m first");
+        write(CLI + "stamp", "");
+        write(BUNDLE + "stamp", "");
+    }
+
+    private String git(String words) throws Exception {
+        return shell("git -c user.name=test -c user.email=test@example.com " + words);
+    }
+
+    private String shell(String line) throws Exception {
+        var builder = new ProcessBuilder("sh", "-c", line).directory(clone.toFile());
+        return Running.begin(builder).end().succeeds().out();
+    }
+
     private Result failedBuild() {
         return new Result(3, "built " + clone + "\n", "");
     }
 
     /// Through a link, from another folder.
     private Result start() throws Exception {
+        Files.deleteIfExists(folder.resolve("belt"));
         Path link = Files.createSymbolicLink(folder.resolve("belt"), clone.resolve("belt"));
         var builder = new ProcessBuilder(List.of(link.toString(), "ls"));
         builder.environment().remove("BELT_NO_BUILD");

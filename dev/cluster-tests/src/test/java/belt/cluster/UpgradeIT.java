@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -17,10 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 /// A cluster that the released belt has made is upgraded while its service answers.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UpgradeIT {
-    /// The commit whose nodes users have.
-    private static final String RELEASED = "daee63d0e58542cbfe378c556c24ddbbc6cfc3b7";
+    /// The commit whose nodes users have; `-Dbelt.released=daee63d` names the release before.
+    private static final String RELEASED =
+            System.getProperty("belt.released", "d35f52341f4f4724ca7d0cf34deef04e71688c4b");
 
     private static final Path CLONE = Operator.CLONE.resolve("target/released");
+    private static final String VERSION = "0.2.0";
+    private static final Path BUNDLES =
+            Operator.CLONE.resolve("cluster-runtime/daemon/target/bundle");
     private static final List<String> NODES =
             List.of("manager1", "manager2", "manager3", "worker1", "worker2");
 
@@ -74,7 +79,8 @@ class UpgradeIT {
                         List.of(
                                 "nsenter",
                                 "--net=" + network,
-                                Operator.CLONE.resolve("dev/released").toString()))
+                                Operator.CLONE.resolve("dev/released").toString(),
+                                RELEASED))
                 .succeeds();
         new Operator(CLONE, operator.folder()).belt("up", "-y", "demo.yaml").succeeds();
     }
@@ -90,10 +96,14 @@ class UpgradeIT {
         // as the manual says for slow machines: the released leader waits for no restart
         operator.belt("docker", "swarm", "update", "--dispatcher-heartbeat", "20s").succeeds();
         List<String> tasks = runningTasks();
+        List<String> addresses = addresses();
         Running client = requests();
 
         operator.belt("manager", "upgrade", "-y").succeeds();
+        String build = VERSION + commit();
+        assertThat(versions()).containsExactly(build, build, build, "0.1.0", "0.1.0");
         operator.belt("node", "upgrade", "-y").succeeds();
+        assertThat(versions()).hasSameSizeAs(NODES).containsOnly(build);
 
         operator.file("upgraded", "");
         assertThat(client.end().out().strip()).matches("\\d+ 200");
@@ -102,6 +112,44 @@ class UpgradeIT {
             assertThat(onNode(node, "cat /opt/belt/current/.sha256")).isEqualTo(bundle());
         }
         assertThat(operator.belt("node", "upgrade").succeeds().out()).isEqualTo("nothing to do\n");
+        assertThat(addresses()).isEqualTo(addresses);
+    }
+
+    private List<String> versions() throws IOException, InterruptedException {
+        return operator.belt("version", "--nodes")
+                .succeeds()
+                .out()
+                .lines()
+                .filter(line -> NODES.stream().anyMatch(line::startsWith))
+                .sorted()
+                .map(line -> line.split("\\s+")[1])
+                .toList();
+    }
+
+    /// Those that the managers know, and those that the nodes are told to use.
+    private List<String> addresses() throws IOException, InterruptedException {
+        var inspect =
+                new ArrayList<>(List.of("docker", "node", "inspect", "-f", "{{.Status.Addr}}"));
+        inspect.addAll(NODES);
+        var all =
+                new ArrayList<>(
+                        operator.belt(inspect.toArray(String[]::new))
+                                .succeeds()
+                                .out()
+                                .lines()
+                                .toList());
+        for (String node : NODES) {
+            all.add(
+                    onNode(
+                            node,
+                            "grep -E '^(advertise-addr|public-addr|site):' /etc/belt/beltd.yaml"));
+        }
+        return all;
+    }
+
+    /// `+d35f5234`; there is one, since this is a clone.
+    private static String commit() throws IOException {
+        return "+" + Files.readString(BUNDLES.resolve("commit")).strip();
     }
 
     /// The first update of a released node closes its ports for some seconds, so a client tries another node then.
@@ -144,8 +192,7 @@ class UpgradeIT {
     }
 
     private static String bundle() throws IOException {
-        Path folder = Operator.CLONE.resolve("cluster-runtime/daemon/target/bundle");
-        try (var files = Files.newDirectoryStream(folder, "*.sha256")) {
+        try (var files = Files.newDirectoryStream(BUNDLES, "beltd-" + VERSION + "-*.sha256")) {
             return Files.readString(files.iterator().next()).split(" ")[0].strip();
         }
     }

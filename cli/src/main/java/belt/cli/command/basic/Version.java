@@ -21,11 +21,13 @@ final class Version implements Command {
                         Spec.Group.BELT,
                         "version",
                         "Print the version of belt and of its Java runtime")
-                .example("belt version", "version 0.1.0, java 25.0.3")
+                .example("belt version", "version 0.2.0+d35f5234, java 25.0.3")
                 .example("belt version -o json", "for programs")
                 .example("belt version --nodes", "of beltd, engine and kernel on every node")
                 .options(nodes)
-                .note("With --nodes the exit code is 9 if a node did not answer.")
+                .note(
+                        "After the + stands the commit that was built, and .changed if the sources differed from it; -o name leaves"
+                                + " that out. With --nodes the exit code is 9 if a node did not answer.")
                 .unrecorded();
     }
 
@@ -36,7 +38,8 @@ final class Version implements Command {
         }
         String java = System.getProperty("java.version", "unknown");
         if (call.out().structured()) {
-            var data = new LinkedHashMap<String, Object>(Map.of("version", Build.VERSION));
+            var data = new LinkedHashMap<String, Object>(Map.of("version", Build.text()));
+            data.put("commit", Build.commit());
             data.put("java", java);
             call.out()
                     .one(
@@ -44,7 +47,7 @@ final class Version implements Command {
                                     .data(all -> all),
                             data);
         } else {
-            call.out().line("version " + Build.VERSION);
+            call.out().line("version " + Build.text());
             call.out().line("java " + java);
         }
         return Exit.DONE;

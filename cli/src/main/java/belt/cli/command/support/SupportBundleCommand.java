@@ -70,7 +70,7 @@ final class SupportBundleCommand implements Command {
                     "belt.txt",
                     "belt %s%njava %s%nprovider %s%n"
                             .formatted(
-                                    Build.VERSION,
+                                    Build.text(),
                                     System.getProperty("java.version", "unknown"),
                                     clusterContext.config().driver()));
             bundle.add("belt.log", log());

@@ -4,9 +4,11 @@ package belt.daemon.config;
 public final class BuildVersion {
     private BuildVersion() {}
 
-    /// From the jar's manifest; `dev` when it runs from class files.
+    /// `0.2.0+d35f5234`: the version from the jar's manifest, or `dev` when it runs from class files, and the commit if the
+    /// start script knows it.
     public static String text() {
         String version = BuildVersion.class.getPackage().getImplementationVersion();
-        return version == null ? "dev" : version;
+        String commit = System.getProperty("belt.commit", "");
+        return (version == null ? "dev" : version) + (commit.isEmpty() ? "" : "+" + commit);
     }
 }

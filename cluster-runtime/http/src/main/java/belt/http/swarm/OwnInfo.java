@@ -9,7 +9,7 @@ import java.util.List;
 /// What `docker info` shows of a node without an engine. The member names are the engine's.
 ///
 /// @param hostname the node's name
-/// @param beltVersion such as `0.1.0`
+/// @param beltVersion such as `0.2.0+d35f5234`
 /// @param cpus processors
 /// @param memoryBytes of the node
 /// @param labels engine labels, `key=value`
