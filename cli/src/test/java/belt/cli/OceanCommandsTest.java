@@ -20,6 +20,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The machine commands from the command line to a cloud's wire format and back.
 class OceanCommandsTest {
+    private static final String TWO_REGIONS =
+            """
+            cluster: shop
+            provider: digitalocean
+            machines:
+              - {name: a, role: manager, size: s-1vcpu-1gb, region: nyc3}
+              - {name: b, size: s-1vcpu-1gb, region: fra1}
+            """;
+
     @TempDir Path folder;
 
     private final FakeDigitalOcean ocean = FakeDigitalOcean.start(InstantSource.system());
@@ -200,13 +209,18 @@ class OceanCommandsTest {
                 .containsPattern("keep\\s+tcp 2377\\s+managers\\s+members\\s+joining")
                 .containsPattern("keep\\s+tcp 2378\\s+managers\\s+managers\\s");
         String[] apply = {
-            "firewall", "apply", "--admin-cidr", "203.0.113.7,2001:db8::/64", "--publish", "80,53/udp"
+            "firewall",
+            "apply",
+            "--admin-cidr",
+            "203.0.113.7,2001:db8::/64",
+            "--publish",
+            "80,53/udp"
         };
         belt(10, apply);
         belt(0, with(apply, "-y", "--accept-risk", "lose-access"));
         assertThat(ocean.wall("belt-demo"))
                 .contains("tcp 80 from { addresses :[ 0.0.0.0/0 , ::/0 ]}")
-.contains("udp 53 from { addresses :[ 0.0.0.0/0 , ::/0 ]}");
+                .contains("udp 53 from { addresses :[ 0.0.0.0/0 , ::/0 ]}");
         belt(0, apply);
         assertThat(err).contains("nothing to do");
         // published ports stay open until the operator says otherwise
@@ -228,11 +242,31 @@ class OceanCommandsTest {
                 cluster: shop
                 provider: digitalocean
                 machines: [{name: a, role: manager, size: s-1vcpu-1gb}]
-                services: [{name: web, image: nginx, ports: ["80:80", "53:53/udp"]}]
+                services: {web: {image: nginx, ports: ["80:80", "53:53/udp"]}}
                 """);
         belt(0, "up", "belt.yaml", "--plan");
         assertThat(out).endsWith("+ firewall digitalocean  open 80/tcp, 53/udp to everybody\n");
         assertThat(ocean.firewalls()).isEmpty();
+    }
+
+    @Test
+    void thePlanOfUpAnnouncesTheRulesBetweenSites() throws IOException {
+        Files.writeString(folder.resolve("belt.yaml"), TWO_REGIONS);
+        belt(0, "up", "belt.yaml", "--plan");
+        assertThat(out).contains("+ firewall digitalocean  between sites: open 51820-51821/udp");
+    }
+
+    @Test
+    void aPoolThatASiteUsesIsRefusedBeforeAnythingIsPaidFor() throws IOException {
+        Files.writeString(
+                folder.resolve("belt.yaml"), TWO_REGIONS + "default-addr-pool: 10.64.0.0/10");
+        belt(6, "up", "belt.yaml", "-y", "--accept-risk", "cost");
+        assertThat(err)
+                .contains(
+                        "the address pool 10.64.0.0/10 overlaps 10.108.0.0/20, in use at site digitalocean/nyc3")
+                .contains("10.192.0.0/12 is free");
+        assertThat(ocean.paid()).isEmpty();
+        assertThat(folder.resolve(".belt/shop")).doesNotExist();
     }
 
     @Test

@@ -135,14 +135,16 @@ public final class ClusterClient implements AutoCloseable {
     /// Initialises a cluster on this node.
     ///
     /// @param advertise the address by which other nodes reach it; empty = as configured on the node
+    /// @param pool the ranges that networks get their subnets from; empty = the node's default
+    /// @param maskLength the prefix length of a new network
     /// @return the node's id
-    public String initCluster(String advertise) {
+    public String initCluster(String advertise, List<String> pool, int maskLength) {
         var body =
                 JsonObject.empty()
                         .put("0.0.0.0:2377", "ListenAddr")
                         .put(advertise, "AdvertiseAddr")
-                        .put(List.of(), "DefaultAddrPool")
-                        .put(24L, "SubnetSize")
+                        .put(pool, "DefaultAddrPool")
+                        .put((long) maskLength, "SubnetSize")
                         .put(JsonObject.empty(), "Spec");
         try {
             return String.valueOf(JsonObject.parseAny(post("/swarm/init", body)));

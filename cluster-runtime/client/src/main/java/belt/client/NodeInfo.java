@@ -12,6 +12,8 @@ import java.util.List;
 /// @param leader whether it is the leader
 /// @param error the reason for the state `error`; empty otherwise
 /// @param managers addresses of the managers it knows, with the cluster port
+/// @param ranges outside a cluster, its host's routes, addresses and name servers; empty from beltd 0.1
+/// @param caller outside a cluster, the address that this request came from; empty if unknown
 public record NodeInfo(
         String version,
         String id,
@@ -20,9 +22,12 @@ public record NodeInfo(
         String role,
         boolean leader,
         String error,
-        List<String> managers) {
+        List<String> managers,
+        List<String> ranges,
+        String caller) {
     public NodeInfo {
         managers = List.copyOf(managers);
+        ranges = List.copyOf(ranges);
     }
 
     static NodeInfo of(JsonObject node) {
@@ -34,7 +39,9 @@ public record NodeInfo(
                 node.text("Role"),
                 node.flag("Leader"),
                 node.text("Error"),
-                node.objects("Managers").stream().map(each -> each.text("Addr")).toList());
+                node.objects("Managers").stream().map(each -> each.text("Addr")).toList(),
+                node.texts("Ranges"),
+                node.text("Caller"));
     }
 
     public boolean manager() {

@@ -20,8 +20,8 @@ import java.util.function.UnaryOperator;
 /// @param access whether anything may be changed
 public record ApiChanges(ClusterClient client, Access access) {
     /// As {@link ClusterClient#initCluster}.
-    public String initCluster(String advertise) {
-        return changing("make a cluster").initCluster(advertise);
+    public String initCluster(String advertise, List<String> pool, int maskLength) {
+        return changing("make a cluster").initCluster(advertise, pool, maskLength);
     }
 
     /// As {@link ClusterClient#restore}.

@@ -13,6 +13,10 @@ public enum SwarmProblem implements ProblemCode {
             "Start the managers with belt start NODE; only if there never was one, belt init NODE"),
     OTHER_CLUSTER(
             "swarm.other-cluster", "Let the node leave its cluster first: belt swarm leave NODE"),
+    POOL_IN_USE("swarm.pool-in-use", "Name another address pool, or none to get one that is free"),
+    POOL_FIXED(
+            "swarm.pool-fixed",
+            "Name the cluster's address pool or none, and give new networks a subnet"),
     DOCKER_CLI("swarm.docker-cli", "Install the docker CLI, here or on the node"),
     NO_CONTAINER("swarm.no-container", "Log in to the node with belt ssh NODE");
 

@@ -1,6 +1,7 @@
 package belt.operations.file;
 
 import belt.client.ServiceDraft;
+import belt.operations.cluster.PoolRequest;
 import belt.provision.system.SystemRelease;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +14,13 @@ import java.util.Set;
 /// @param machines groups of machines, in the file's order
 /// @param services services, in the file's order
 /// @param compose paths of compose files that describe the application; each is laid over those before it
+/// @param pool where the subnets of networks come from
 public record ClusterFile(
-        String name, List<Machines> machines, List<Service> services, List<String> compose) {
+        String name,
+        List<Machines> machines,
+        List<Service> services,
+        List<String> compose,
+        PoolRequest pool) {
     public ClusterFile {
         machines = List.copyOf(machines);
         services = List.copyOf(services);

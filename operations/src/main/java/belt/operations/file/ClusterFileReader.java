@@ -11,6 +11,7 @@ import belt.core.ShellWords;
 import belt.core.TextFile;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
+import belt.operations.cluster.PoolRequest;
 import belt.operations.cluster.Providers;
 import belt.provision.system.SystemRelease;
 import java.io.IOException;
@@ -21,12 +22,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /// Reads a cluster's file. Every error names the line and the column, unknown keys the nearest known one.
 public final class ClusterFileReader {
     private static final List<String> TOP =
-            List.of("cluster", "provider", "machines", "services", "compose");
+            List.of(
+                    "cluster",
+                    "provider",
+                    "machines",
+                    "services",
+                    "compose",
+                    PoolRequest.KEY,
+                    PoolRequest.MASK_KEY);
     private static final List<String> MACHINE =
             List.of(
                     "name",
@@ -98,7 +107,7 @@ public final class ClusterFileReader {
                     .entries(List.of())
                     .forEach((key, part) -> services.add(service(key, part)));
         }
-        var file = new ClusterFile(name, machines, services, compose(label, top));
+        var file = new ClusterFile(name, machines, services, compose(label, top), pool(top));
         if (file.managers() == 0) {
             throw root.require(top, "machines")
                     .bad(YamlProblem.BAD_VALUE, "no machine has the role manager")
@@ -106,6 +115,24 @@ public final class ClusterFileReader {
                             "write role: manager at one group of machines; 1, 3 or 5 managers make sense");
         }
         return file;
+    }
+
+    private static PoolRequest pool(Map<String, YamlNode> top) {
+        OptionalInt mask =
+                top.containsKey(PoolRequest.MASK_KEY)
+                        ? OptionalInt.of(part(top, PoolRequest.MASK_KEY).read(PoolRequest::mask))
+                        : OptionalInt.empty();
+        if (!top.containsKey(PoolRequest.KEY)) {
+            return new PoolRequest(List.of(), mask);
+        }
+        YamlNode ranges = part(top, PoolRequest.KEY);
+        try {
+            return new PoolRequest(
+                    ranges.elements().stream().map(each -> each.read(PoolRequest::range)).toList(),
+                    mask);
+        } catch (IllegalArgumentException e) {
+            throw ranges.bad(YamlProblem.BAD_VALUE, String.valueOf(e.getMessage()));
+        }
     }
 
     /// Paths are relative to the file.

@@ -1,6 +1,5 @@
 package belt.operations.join;
 
-import belt.operations.firewall.SiteRules;
 import belt.client.ClusterClient;
 import belt.client.NodeInfo;
 import belt.client.NodeSummary;
@@ -10,12 +9,15 @@ import belt.core.Deadline;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.Secret;
+import belt.net.Cidr;
 import belt.operations.Progress;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.api.ManagerPlace;
 import belt.operations.api.SwarmProblem;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.PoolRequest;
+import belt.operations.firewall.SiteRules;
 import belt.operations.machine.ManagerRules;
 import belt.operations.node.WireGuardSetup;
 import belt.provider.Machine;
@@ -23,7 +25,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Makes a cluster and joins nodes to it over the nodes' own APIs: the token is never on a command line.
@@ -32,14 +36,21 @@ public final class Joiner {
 
     /// Makes a cluster of a machine, unless it is a manager already.
     ///
+    /// @param remedy the command to try with an address pool that is free
     /// @return the node's id
-    /// @throws BeltException.Conflict if it is a worker of some cluster
-    public static String init(ClusterContext clusterContext, Machine machine)
+    /// @throws BeltException.Conflict if it is a worker of some cluster, or the pool cannot be had
+    public static String init(
+            ClusterContext clusterContext,
+            Machine machine,
+            PoolRequest wanted,
+            Function<String, String> remedy)
             throws InterruptedException {
         try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
             ClusterClient client = apis.of(machine);
             NodeInfo node = client.node();
+            var pools = new ClusterPool(clusterContext);
             if (node.manager()) {
+                pools.requireSame(client, wanted);
                 return node.id();
             }
             if (node.member()) {
@@ -48,8 +59,11 @@ public final class Joiner {
                                 machine.name() + " is a " + node.role() + " of a cluster already")
                         .withRemedy("belt swarm leave " + machine.name());
             }
+            PoolRequest pool = pools.choose(apis, machine, node, wanted, remedy);
             new ManagerRules(clusterContext).addFirst(machine);
-            return apis.changes(client).initCluster("");
+            return apis.changes(client)
+                    .initCluster(
+                            "", pool.ranges().stream().map(Cidr::toString).toList(), pool.mask());
         }
     }
 
@@ -101,8 +115,9 @@ public final class Joiner {
             if (asManager) {
                 new ManagerRules(clusterContext).add(machines, apis.of(manager));
             } else {
-                new SiteRules(clusterContext).admit(() -> SiteRules.managers(apis.of(manager).nodes()));
+                new SiteRules(clusterContext).admit(() -> SiteRules.managers(nodes));
             }
+            var used = new ConcurrentLinkedQueue<UsedRange>();
             var jobs = new ArrayList<Fanout.Job<String>>();
             for (Machine machine : machines) {
                 jobs.add(
@@ -111,16 +126,21 @@ public final class Joiner {
                                 () -> {
                                     // thousands of open connections would take belt's memory
                                     try (ClusterClient client = apis.of(machine)) {
+                                        NodeInfo before = client.node();
+                                        used.addAll(ClusterPool.seenBy(machine, before));
                                         return join(
                                                 clusterContext,
                                                 apis.changes(client),
                                                 machine,
+                                                before,
                                                 invitation);
                                     }
                                 }));
             }
             int parallel = asManager ? 1 : clusterContext.invocation().limits().parallel();
-            return new Fanout(parallel).run(jobs, arrived);
+            List<Outcome<String>> outcomes = new Fanout(parallel).run(jobs, arrived);
+            new ClusterPool(clusterContext).warn(apis.of(manager), used);
+            return outcomes;
         }
     }
 
@@ -179,9 +199,12 @@ public final class Joiner {
     private static final Duration LOOK = Duration.ofMillis(500);
 
     private static String join(
-            ClusterContext clusterContext, ApiChanges api, Machine machine, Invitation invitation)
+            ClusterContext clusterContext,
+            ApiChanges api,
+            Machine machine,
+            NodeInfo before,
+            Invitation invitation)
             throws InterruptedException {
-        NodeInfo before = api.client().node();
         if (before.member()) {
             if (!invitation.members().contains(before.id())) {
                 throw stranger(machine, before);

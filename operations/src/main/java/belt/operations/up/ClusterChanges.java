@@ -6,6 +6,7 @@ import belt.operations.Progress;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.PoolRequest;
 import belt.operations.file.ClusterFile;
 import belt.operations.join.Joiner;
 import belt.operations.join.NodeChanges;
@@ -36,8 +37,8 @@ public final class ClusterChanges {
     }
 
     /// Creates a cluster on a machine; harmless if it leads one already.
-    void init(Machine first) throws InterruptedException {
-        Joiner.init(clusterContext, first);
+    void init(Machine first, PoolRequest pool) throws InterruptedException {
+        Joiner.init(clusterContext, first, pool, _ -> PoolCheck.REMEDY);
         markRole(first.name(), true);
     }
 

@@ -52,9 +52,11 @@ public record Comparison(
                 grows ? apis.manager().client().nodes() : List.of(),
                 clusterContext);
         boolean whole = !UpPlanner.isOutOfSight(file, currentState);
+        List<UpStep> steps = UpPlanner.plan(file, currentState);
+        PoolCheck.check(file, steps, currentState, clusterContext, apis);
         return new Comparison(
                 currentState,
-                new FileRules(file, compose, clusterContext).around(UpPlanner.plan(file, currentState), all, apis),
+                new FileRules(file, compose, clusterContext).around(steps, all, apis),
                 whole ? compose.plan(apis, all) : List.of(),
                 whole && compose.givesPorts(all),
                 waiting(compose.allServices(), all),
@@ -62,10 +64,13 @@ public record Comparison(
     }
 
     /// With a cluster that does not exist yet.
-    public static Comparison ofNew(ClusterFile file, ComposePart compose, ClusterContext planned) throws InterruptedException {
+    public static Comparison ofNew(ClusterFile file, ComposePart compose, ClusterContext planned)
+            throws InterruptedException {
+        List<UpStep> steps = UpPlanner.plan(file, CurrentState.NOTHING);
+        PoolCheck.checkNew(file, steps, planned);
         return new Comparison(
                 CurrentState.NOTHING,
-                new FileRules(file, compose, planned).aroundNew(UpPlanner.plan(file, CurrentState.NOTHING)),
+                new FileRules(file, compose, planned).aroundNew(steps),
                 compose.planNew(),
                 false,
                 List.of(),

@@ -1,15 +1,15 @@
 package belt.operations.up;
 
-import java.util.stream.Stream;
-import belt.operations.firewall.SiteRules;
-import belt.operations.api.Apis;
-import belt.client.ServiceSummary;
 import belt.client.PublishedPort;
+import belt.client.ServiceSummary;
+import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.ClusterSites;
 import belt.operations.file.ClusterFile;
 import belt.operations.firewall.KeptRules;
 import belt.operations.firewall.Purpose;
 import belt.operations.firewall.RuleChange;
+import belt.operations.firewall.SiteRules;
 import belt.provider.ClusterRules;
 import belt.provider.FirewallRule;
 import belt.provider.FirewallRule.Protocol;
@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What `up` does to the firewalls: it opens the ports that the file and its compose files publish, closes those that
 /// they no longer publish, and repairs the rules between sites.
@@ -44,6 +45,7 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
                 .plan(currentState.nodes().keySet(), managers)
                 .forEach(change -> all.add(new UpStep.SetSiteRules(change, managers)));
         all.addAll(steps);
+        all.addAll(newSites(steps));
         if (!UpPlanner.isOutOfSight(file, currentState)) {
             all.addAll(ports(currentState.services().isEmpty() ? Map.of() : live(apis)));
         }
@@ -52,7 +54,27 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
 
     /// The same for a cluster that does not exist yet.
     List<UpStep> aroundNew(List<UpStep> steps) throws InterruptedException {
-        return Stream.concat(steps.stream(), ports(Map.of()).stream()).toList();
+        return Stream.of(steps, newSites(steps), ports(Map.of())).flatMap(List::stream).toList();
+    }
+
+    /// Announces the rules between sites, which are known only once the managers have their addresses.
+    private List<UpStep> newSites(List<UpStep> steps) throws InterruptedException {
+        var kept = new KeptRules(clusterContext);
+        List<String> without =
+                providers().stream()
+                        .filter(each -> kept.recorded(each, Purpose.SITES).isEmpty())
+                        .toList();
+        if (without.isEmpty() || steps.stream().noneMatch(UpStep.Join.class::isInstance)) {
+            return List.of();
+        }
+        ClusterSites sites = ClusterSites.of(clusterContext.cluster());
+        var names = new TreeSet<>(sites.names());
+        if (without.stream().allMatch(sites::heeds)) {
+            PlannedSites.of(steps, clusterContext).forEach(site -> names.add(site.name()));
+        }
+        return names.size() > 1
+                ? without.stream().<UpStep>map(UpStep.OpenToSites::new).toList()
+                : List.of();
     }
 
     /// Opens the ports that the cluster has chosen, once the services exist.
@@ -79,7 +101,8 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
         List<String> unchosen = unchosen(live);
         for (String provider : providers()) {
             RuleChange change =
-                    new KeptRules(clusterContext).plan(provider, Purpose.PUBLISHED, wanted(provider, live));
+                    new KeptRules(clusterContext)
+                            .plan(provider, Purpose.PUBLISHED, wanted(provider, live));
             if (!change.isEmpty()) {
                 steps.add(new UpStep.SetPorts(change));
             }
@@ -95,7 +118,8 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
         return compose.publicPorts().entrySet().stream()
                 .filter(service ->
                         service.getValue().stream()
-                                .anyMatch(port -> !port.host() && number(service.getKey(), port, live) == 0))
+                                .anyMatch(port ->
+                                        !port.host() && number(service.getKey(), port, live) == 0))
                 .map(Map.Entry::getKey)
                 .toList();
     }

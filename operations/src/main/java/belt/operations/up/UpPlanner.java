@@ -155,7 +155,7 @@ public final class UpPlanner {
         }
         if (currentState.nodes().isEmpty()) {
             String first = managers.removeFirst();
-            steps.add(new UpStep.InitCluster(file.name(), first));
+            steps.add(new UpStep.InitCluster(file.name(), first, file.pool()));
         }
         if (!managers.isEmpty()) {
             steps.add(new UpStep.Join(List.copyOf(managers), true));

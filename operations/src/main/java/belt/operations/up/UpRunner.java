@@ -1,12 +1,12 @@
 package belt.operations.up;
 
-import belt.operations.firewall.SiteRules;
-import belt.operations.firewall.KeptRules;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.MachineLabels;
 import belt.operations.cluster.Nodes;
 import belt.operations.file.ClusterFile;
+import belt.operations.firewall.KeptRules;
+import belt.operations.firewall.SiteRules;
 import belt.operations.machine.Cost;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
@@ -105,8 +105,8 @@ public final class UpRunner {
             }
             case UpStep.Provision _, UpStep.Repair _, UpStep.LoadImage _ ->
                     throw new IllegalStateException("provisioning is gathered");
-            case UpStep.InitCluster(var cluster, var node) -> {
-                changes.init(machine(node));
+            case UpStep.InitCluster(var cluster, var node, var pool) -> {
+                changes.init(machine(node), pool);
                 clusterContext.cluster().activate(node);
                 progress.note("cluster " + cluster + " begins on " + node);
             }
@@ -132,6 +132,7 @@ public final class UpRunner {
             }
             case UpStep.SetPorts(var change) -> new KeptRules(clusterContext).apply(change);
             case UpStep.OpenChosenPorts _ -> {} // FileRules.finish does it, after the stack
+            case UpStep.OpenToSites _ -> {} // the join has done it
             case UpStep.SetSiteRules(var change, var managers) -> {
                 new KeptRules(clusterContext).apply(change);
                 new SiteRules(clusterContext).remember(managers);

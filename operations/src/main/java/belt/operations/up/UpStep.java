@@ -1,12 +1,13 @@
 package belt.operations.up;
 
-import java.util.Set;
-import belt.operations.firewall.RuleChange;
 import belt.client.ServiceDraft;
 import belt.core.Words;
+import belt.operations.cluster.PoolRequest;
 import belt.operations.file.ClusterFile;
+import belt.operations.firewall.RuleChange;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// One thing that `up` or `down` does. Printed as a line of the plan.
 public sealed interface UpStep {
@@ -67,10 +68,14 @@ public sealed interface UpStep {
         }
     }
 
-    record InitCluster(String cluster, String node) implements UpStep {
+    record InitCluster(String cluster, String node, PoolRequest pool) implements UpStep {
         @Override
         public String line() {
-            return "+ cluster  " + cluster + "  begins on " + node;
+            return "+ cluster  "
+                    + cluster
+                    + "  begins on "
+                    + node
+                    + (pool.equals(PoolRequest.NONE) ? "" : ", address pool " + pool);
         }
     }
 
@@ -166,8 +171,22 @@ public sealed interface UpStep {
     record OpenChosenPorts(String provider, List<String> services) implements UpStep {
         @Override
         public String line() {
-            return "+ firewall " + provider + "  open the ports that the cluster chooses for "
-                    + String.join(", ", services) + " to everybody";
+            return "+ firewall "
+                    + provider
+                    + "  open the ports that the cluster chooses for "
+                    + String.join(", ", services)
+                    + " to everybody";
+        }
+    }
+
+    /// Sets the rules between sites, when the first machine of another site joins.
+    record OpenToSites(String provider) implements UpStep {
+        @Override
+        public String line() {
+            return "+ firewall "
+                    + provider
+                    + "  between sites: open 51820-51821/udp, 2377/tcp to everybody,"
+                    + " 2376/tcp, 2378/tcp to their managers";
         }
     }
 

@@ -3,12 +3,16 @@ package belt.cli.command.swarm;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
+import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.NodeInfo;
+import belt.core.BeltException;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.PoolRequest;
+import belt.operations.invocation.RequestProblem;
 import belt.operations.join.Joiner;
 import belt.provider.Machine;
 import java.util.List;
@@ -16,6 +20,13 @@ import java.util.List;
 /// `belt init` and `belt swarm init`, which takes the active node where none is named.
 final class Init implements Command {
     private final boolean swarm;
+    private final Opt<List<String>> pool =
+            Opt.commaList("--" + PoolRequest.KEY, "RANGE")
+                    .help(
+                            "where networks get their subnets from (10.0.0.0/8, or a range that is free)");
+    private final Opt<String> maskLength =
+            Opt.text("--" + PoolRequest.MASK_KEY, "BITS")
+                    .help("the prefix length of a network (24)");
 
     /// @param swarm whether it is `swarm init`
     Init(boolean swarm) {
@@ -29,6 +40,7 @@ final class Init implements Command {
                         swarm ? "swarm init" : "init",
                         "Make a cluster whose first manager is this machine")
                 .arguments(swarm ? "[NODE]" : "NODE")
+                .options(pool, maskLength)
                 .example(
                         swarm ? "belt swarm init node1" : "belt init node1",
                         "node1 becomes the first manager")
@@ -38,17 +50,36 @@ final class Init implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
+        PoolRequest wanted = wanted(call);
         Machine machine =
                 NodeSelection.of(call.invocation(), List.of(node(call, clusterContext))).getFirst();
         if (call.planning()) {
-            call.out().plan("~ machine " + machine.name() + "  makes a cluster");
+            call.out()
+                    .plan(
+                            "~ machine "
+                                    + machine.name()
+                                    + "  makes a cluster"
+                                    + (wanted.equals(PoolRequest.NONE)
+                                            ? ""
+                                            : ", address pool " + wanted));
             return Exit.DONE;
         }
         NodeInfo before;
         try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
             before = apis.of(machine).node();
         }
-        String id = Joiner.init(clusterContext, machine);
+        String id =
+                Joiner.init(
+                        clusterContext,
+                        machine,
+                        wanted,
+                        free ->
+                                "belt init --"
+                                        + PoolRequest.KEY
+                                        + " "
+                                        + free
+                                        + " "
+                                        + machine.name());
         if (before.manager()) {
             call.out().result(Result.of("node", machine.name(), "unchanged").with("id", id));
             call.out().say("nothing to do: " + machine.name() + " is a manager already");
@@ -63,6 +94,17 @@ final class Init implements Command {
                         "Swarm initialized: current node (" + id + ") is now a manager.");
         call.out().next("belt join " + clusterContext.cluster().inventory().allBut(machine));
         return Exit.DONE;
+    }
+
+    private PoolRequest wanted(Call call) {
+        try {
+            return new PoolRequest(
+                    call.get(pool).stream().map(PoolRequest::range).toList(),
+                    call.find(maskLength).stream().mapToInt(PoolRequest::mask).findFirst());
+        } catch (IllegalArgumentException e) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE, "the address pool: " + e.getMessage(), e);
+        }
     }
 
     private static String node(Call call, ClusterContext clusterContext) {

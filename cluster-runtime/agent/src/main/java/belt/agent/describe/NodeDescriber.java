@@ -140,6 +140,11 @@ public final class NodeDescriber {
         }
     }
 
+    /// The addresses that this host has or needs to reach, and that no network of the cluster may have.
+    public static List<String> usedRanges() {
+        return RoutedRanges.OWN.read(RoutedRanges.ownAddresses());
+    }
+
     private NodeDescription describe(EngineDescription found) {
         var all = new java.util.HashMap<>(found.labels());
         all.putAll(labels);
@@ -152,6 +157,6 @@ public final class NodeDescriber {
                 NO_CERTIFICATE,
                 beltVersion,
                 onNetworks ? ON_NETWORKS : WITHOUT_NETWORKS,
-                onNetworks ? RoutedRanges.OWN.read() : List.of());
+                onNetworks ? usedRanges() : List.of());
     }
 }

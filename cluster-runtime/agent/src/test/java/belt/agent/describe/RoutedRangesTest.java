@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,9 +33,25 @@ class RoutedRangesTest {
                         00000000000000000000000000000000 00 00000000000000000000000000000000 00 fd000000000000000000000000000001 00000400 00000002 00000000 00000003     eth0
                         """);
 
-        assertThat(new RoutedRanges(ipv4, ipv6).read())
-                .containsExactly("172.17.0.0/16", "192.0.2.0/24", "fd00::/64");
-        assertThat(new RoutedRanges(folder.resolve("none"), folder.resolve("none")).read())
+        Path stub =
+                Files.writeString(
+                        folder.resolve("stub"), "nameserver 127.0.0.53\nnameserver ::1\n");
+        Path behind =
+                Files.writeString(
+                        folder.resolve("behind"),
+                        "# nameserver 10.9.9.9\nnameserver 10.0.0.2\nnameserver 192.0.2.1\n");
+
+        assertThat(
+                        new RoutedRanges(ipv4, ipv6, List.of(stub, behind))
+                                .read(List.of("192.0.2.7", "10.5.0.9")))
+                .containsExactly(
+                        "10.0.0.2/32", "10.5.0.9/32", "172.17.0.0/16", "192.0.2.0/24", "fd00::/64");
+        assertThat(
+                        new RoutedRanges(
+                                        folder.resolve("none"),
+                                        folder.resolve("none"),
+                                        List.of(folder.resolve("none")))
+                                .read(List.of()))
                 .isEmpty();
     }
 }

@@ -1,5 +1,6 @@
 package belt.daemon.api;
 
+import belt.agent.describe.NodeDescriber;
 import belt.api.Message.ManagerAddress;
 import belt.core.BeltException;
 import belt.core.Secret;
@@ -61,6 +62,11 @@ public final class DaemonNode implements LocalNode {
     @Override
     public void measure(MetricsText text) {
         metrics.write(text);
+    }
+
+    @Override
+    public List<String> usedRanges() {
+        return NodeDescriber.usedRanges();
     }
 
     @Override

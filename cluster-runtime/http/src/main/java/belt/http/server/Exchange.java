@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -89,6 +90,14 @@ public final class Exchange {
     /// The client's identity.
     public PeerIdentity peer() {
         return Peers.of(request);
+    }
+
+    /// The address that the request came from; empty on a Unix socket.
+    public String callerAddress() {
+        return request().getConnectionMetaData().getRemoteSocketAddress()
+                        instanceof InetSocketAddress from
+                ? from.getAddress().getHostAddress()
+                : "";
     }
 
     /// Jetty's request, for relays.

@@ -1,6 +1,7 @@
 package belt.http.swarm;
 
 import belt.http.dto.Words;
+import belt.http.json.JsonWriter;
 import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
@@ -58,6 +59,11 @@ final class BeltNodeApi {
                             o.flag("Leader", standing instanceof LocalNode.Standing.Leading);
                             o.text("LeaderAPI", leaderApi(standing));
                             o.text("Error", facts.error());
+                            // what the pool of a cluster that it begins or joins has to avoid
+                            if (facts.state() == LocalNode.State.INACTIVE) {
+                                o.array("Ranges", local.usedRanges(), JsonWriter::value);
+                                o.text("Caller", exchange.callerAddress());
+                            }
                             o.array(
                                     "Managers",
                                     facts.managers(),

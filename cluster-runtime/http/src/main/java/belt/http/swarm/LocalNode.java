@@ -158,6 +158,11 @@ public interface LocalNode {
         return cluster != null && cluster.isRevoked(serial);
     }
 
+    /// The addresses that this host has or needs to reach, as ranges. Read from the system at each call.
+    default List<String> usedRanges() {
+        return List.of();
+    }
+
     /// What this node contributes to `belt doctor`.
     default Diagnosis diagnosis() {
         return Diagnosis.NONE;

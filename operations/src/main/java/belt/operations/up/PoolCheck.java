@@ -1,0 +1,61 @@
+package belt.operations.up;
+
+import belt.client.ClusterClient;
+import belt.core.BeltException;
+import belt.operations.api.Apis;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.PoolRequest;
+import belt.operations.file.ClusterFile;
+import belt.operations.join.ClusterPool;
+import belt.operations.join.PoolChoice;
+import belt.operations.join.UsedRange;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Finds what stands against a file's address pool, as far as that is known before machines are made.
+final class PoolCheck {
+    /// The file is what has to change; the problem's detail names a pool that is free.
+    static final String REMEDY = "belt up FILE --plan";
+
+    private PoolCheck() {}
+
+    /// For a cluster that does not exist yet.
+    ///
+    /// @throws BeltException.Conflict if the pool is in use
+    static void checkNew(ClusterFile file, List<UpStep> steps, ClusterContext clusterContext)
+            throws InterruptedException {
+        if (!file.pool().ranges().isEmpty()) {
+            var used = new ArrayList<>(UsedRange.of(PlannedSites.of(steps, clusterContext)));
+            used.addAll(
+                    new ClusterPool(clusterContext)
+                            .addresses(clusterContext.cluster().inventory().machines()));
+            new PoolChoice(List.of(), used).choose(file.pool(), _ -> REMEDY);
+        }
+    }
+
+    /// Also warns of new machines whose site has addresses of the cluster's networks.
+    ///
+    /// @throws BeltException.Conflict if the pool is in use, or the cluster has another
+    static void check(
+            ClusterFile file,
+            List<UpStep> steps,
+            CurrentState currentState,
+            ClusterContext clusterContext,
+            Apis apis)
+            throws InterruptedException {
+        if (currentState.nodes().isEmpty()) {
+            if (!UpPlanner.isOutOfSight(file, currentState)) {
+                checkNew(file, steps, clusterContext);
+            }
+            return;
+        }
+        List<UsedRange> used = UsedRange.of(PlannedSites.of(steps, clusterContext));
+        if (used.isEmpty() && file.pool().equals(PoolRequest.NONE)) {
+            return;
+        }
+        var pool = new ClusterPool(clusterContext);
+        ClusterClient manager = apis.manager().client();
+        pool.requireSame(manager, file.pool());
+        pool.warn(manager, used);
+    }
+}
