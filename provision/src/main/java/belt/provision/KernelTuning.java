@@ -84,7 +84,7 @@ public final class KernelTuning {
     public static Map<String, String> original(HostFacts facts) {
         var values = new HashMap<>(recorded(facts));
         if (facts.engine().installed()) {
-            values.computeIfPresent("net.ipv4.ip_forward", facts.kernel()::getOrDefault);
+            values.remove("net.ipv4.ip_forward"); // older builds set it
         }
         return values;
     }

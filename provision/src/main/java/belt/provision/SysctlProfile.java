@@ -27,10 +27,8 @@ public record SysctlProfile(int nodes, int tasksPerNode) {
         return new SysctlProfile(nodes, USUAL_TASKS);
     }
 
-    /// One kernel setting.
-    ///
-    /// @param atLeast whether a higher existing value stays
-    private record Setting(String key, long value, boolean atLeast) {}
+    /// One kernel setting; a higher existing value stays.
+    private record Setting(String key, long value) {}
 
     /// The part of the profile that applies to one machine.
     ///
@@ -73,36 +71,29 @@ public record SysctlProfile(int nodes, int tasksPerNode) {
         var all = new ArrayList<Setting>();
         for (String family : List.of("ipv4", "ipv6")) {
             String prefix = "net." + family + ".neigh.default.gc_thresh";
-            all.add(new Setting(prefix + 1, hard / 2, true)); // below this nothing is collected
-            all.add(new Setting(prefix + 2, hard - hard / 8, true));
-            all.add(new Setting(prefix + 3, hard, true));
+            all.add(new Setting(prefix + 1, hard / 2)); // below this nothing is collected
+            all.add(new Setting(prefix + 2, hard - hard / 8));
+            all.add(new Setting(prefix + 3, hard));
         }
-        all.add(new Setting("net.ipv4.ip_forward", 1, false));
-        all.add(new Setting("net.core.somaxconn", Math.clamp(hard / 4, 4096, 32_768), true));
+        // not ip_forward: the engine filters forwarded packets only if it turns that on itself
+        all.add(new Setting("net.core.somaxconn", Math.clamp(hard / 4, 4096, 32_768)));
         all.add(
                 new Setting(
-                        "net.netfilter.nf_conntrack_max",
-                        Math.clamp(hard * 4, 262_144, 1 << 20),
-                        true));
-        all.add(new Setting("fs.inotify.max_user_instances", 8192, true));
-        all.add(new Setting("fs.inotify.max_user_watches", 524_288, true));
+                        "net.netfilter.nf_conntrack_max", Math.clamp(hard * 4, 262_144, 1 << 20)));
+        all.add(new Setting("fs.inotify.max_user_instances", 8192));
+        all.add(new Setting("fs.inotify.max_user_watches", 524_288));
         if (hard > FLOOR) { // for less, Linux's own values do
-            all.add(
-                    new Setting(
-                            "net.core.netdev_max_backlog",
-                            Math.clamp(hard / 4, 4096, 32_768),
-                            true));
-            all.add(new Setting("fs.file-max", 1 << 20, true));
-            all.add(new Setting("fs.nr_open", 1 << 20, true));
+            all.add(new Setting("net.core.netdev_max_backlog", Math.clamp(hard / 4, 4096, 32_768)));
+            all.add(new Setting("fs.file-max", 1 << 20));
+            all.add(new Setting("fs.nr_open", 1 << 20));
         }
         return all;
     }
 
-    /// The settings for a machine without known facts: every key, and whether a higher value stays.
+    /// The settings for a machine without known facts: every key.
     List<NodeFile.JoinScript.Setting> unseen() {
         return settings().stream()
-                .map(each ->
-                        new NodeFile.JoinScript.Setting(each.key(), each.value(), each.atLeast()))
+                .map(each -> new NodeFile.JoinScript.Setting(each.key(), each.value(), true))
                 .toList();
     }
 
@@ -175,6 +166,6 @@ public record SysctlProfile(int nodes, int tasksPerNode) {
         boolean higher =
                 now.matches("\\d{1,40}")
                         && new BigInteger(now).compareTo(BigInteger.valueOf(setting.value())) > 0;
-        return setting.atLeast() && higher ? now : Long.toString(setting.value());
+        return higher ? now : Long.toString(setting.value());
     }
 }

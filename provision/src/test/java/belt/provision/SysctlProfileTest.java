@@ -38,8 +38,10 @@ class SysctlProfileTest {
 
         assertThat(new SysctlProfile(3, 100).fit(facts).toApply())
                 .containsEntry("net.core.somaxconn", "4096")
-                .containsEntry("net.ipv4.ip_forward", "1")
-                .hasSize(2);
+                .hasSize(1);
+        // the engine filters forwarded packets only if it finds forwarding off
+        assertThat(new SysctlProfile(3, 100).fit(facts).dropIn())
+                .doesNotContainKey("net.ipv4.ip_forward");
     }
 
     @Test
