@@ -206,6 +206,12 @@ class NetworksIT {
     }
 
     @Test
+    @Order(6)
+    void whoReachesWhatIsAsTheManualSays() throws Exception {
+        new IsolationTable(operator, addresses).check();
+    }
+
+    @Test
     @Order(7)
     void plainContainersJoinOnEveryNode() {
         for (String node : List.of("worker1", "manager2")) {

@@ -15,6 +15,7 @@ import belt.model.NodeId;
 import belt.model.Protocol;
 import belt.model.ServiceId;
 import belt.model.TaskId;
+import belt.overlay.kernel.MeshEntrance;
 import belt.overlay.table.NetworkTable;
 import belt.overlay.table.NetworkTable.PortKey;
 import java.io.IOException;
@@ -89,16 +90,21 @@ final class PublishedPorts {
                 table.ingress().map(NetworkDelivery::network).map(each -> each.id()).orElse("");
         for (Endpoint each : table.endpointsOf(new ServiceKey(ingress, port.service()))) {
             if (each.serving() && !each.addresses().isEmpty()) {
-                backends.add(
-                        new Backend(
-                                new TaskId(each.key().id()),
-                                new NodeId(""),
-                                each.addresses().getFirst(),
-                                port.target()));
+                backends.add(throughKernel(new TaskId(each.key().id()), port));
             }
         }
-        backends.addAll(port.others());
+        for (Backend each : port.others()) {
+            backends.add(
+                    MeshEntrance.isOnIngress(port, each)
+                            ? throughKernel(each.taskId(), port)
+                            : each);
+        }
         return new IngressPort(port.published(), port.protocol(), port.service(), backends);
+    }
+
+    /// The kernel chooses the task; one backend for each keeps their share and the number of attempts.
+    private static Backend throughKernel(TaskId task, MeshPort port) {
+        return new Backend(task, new NodeId(""), MeshEntrance.address(), port.published());
     }
 
     // ---- ports of this node only ----

@@ -58,8 +58,8 @@ record AffectedObjects(
         update.endpoints().forEach(each -> table.endpoint(each.key()).ifPresent(this::endpoint));
         update.services().forEach(each -> services.add(each.key()));
         services.addAll(update.removedServices());
-        update.ports().forEach(port -> ports.add(PortKey.of(port)));
-        update.removedPorts().forEach(port -> ports.add(PortKey.of(port)));
+        update.ports().forEach(port -> port(table, PortKey.of(port)));
+        update.removedPorts().forEach(port -> port(table, PortKey.of(port)));
         update.gateways().forEach(each -> gateways.add(each.node()));
         gateways.addAll(update.removedGateways());
         for (ServiceKey service : services) {
@@ -76,6 +76,16 @@ record AffectedObjects(
             table.ports().forEach(port -> ports.add(PortKey.of(port)));
             table.gateways().forEach(each -> gateways.add(each.node()));
         }
+    }
+
+    /// A service's tasks on the ingress network are open at the targets of its ports.
+    private void port(NetworkTable table, PortKey key) {
+        ports.add(key);
+        table.port(key)
+                .flatMap(port ->
+                        table.ingress()
+                                .map(each -> new ServiceKey(each.network().id(), port.service())))
+                .ifPresent(services::add);
     }
 
     private void endpoint(Endpoint endpoint) {

@@ -49,8 +49,15 @@ record DesiredState(NetworkTable table, Host host, PortGuard ports) {
             table.gateway(node).ifPresent(each -> gateway(id, each, of(owners, node)));
         }
         var mesh = new MeshRules(table, host, ingress);
+        var inside = new IngressRules(table, host, ingress);
         if (affectedObjects.networks().contains(id)) {
             mesh.base(of(owners, id));
+            inside.base(of(owners, id));
+        }
+        for (ServiceKey key : affectedObjects.services()) {
+            if (key.network().equals(id)) {
+                inside.targets(key, of(owners, key));
+            }
         }
         for (PortKey key : affectedObjects.ports()) {
             if (ports.isOurs(key)) {

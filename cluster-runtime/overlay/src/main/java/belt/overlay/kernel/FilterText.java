@@ -32,6 +32,8 @@ final class FilterText {
             } else {
                 line(text, "add map" + of + "vips { type " + address + " : verdict; }");
                 line(text, "add set" + of + "self { type " + address + " . " + address + "; }");
+                String target = address + " . inet_proto . inet_service";
+                line(text, "add set" + of + "targets { type " + target + "; }");
                 line(text, "add map" + of + "entry { type ether_addr : mark; }");
             }
         }

@@ -1,6 +1,5 @@
 package belt.overlay.kernel;
 
-import belt.linux.Sysctl;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -41,7 +40,7 @@ final class HostPorts {
             forward.remove();
         } else {
             forward.keep();
-            host.in(Host.NODE, () -> forwarding());
+            new ForwardPolicy(host).enable("ip");
         }
     }
 
@@ -55,21 +54,12 @@ final class HostPorts {
             }
             return 0;
         }
-        int wrong = forward.keep() + host.in(Host.NODE, () -> forwarding());
+        int wrong = forward.keep() + new ForwardPolicy(host).enable("ip");
         if (!listing().equals(written)) {
             write();
             wrong++;
         }
         return wrong;
-    }
-
-    private static int forwarding() {
-        var sysctl = Sysctl.own();
-        if (sysctl.find("net.ipv4.ip_forward").equals(Optional.of("1"))) {
-            return 0;
-        }
-        sysctl.set("net.ipv4.ip_forward", "1");
-        return 1;
     }
 
     private String listing() throws InterruptedException {

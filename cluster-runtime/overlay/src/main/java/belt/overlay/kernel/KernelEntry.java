@@ -19,8 +19,10 @@ record KernelEntry(String place, Kind kind, String key) {
         FORWARDING,
         /// An address that a network's namespace answers for.
         VIRTUAL_ADDRESS,
-        /// The route to the ingress network, by its range.
+        /// The route to the ingress network, by its range, in the table of {@link MeshRouting}.
         ROUTE,
+        /// The same route in the main table, where older builds put it; never wanted.
+        MAIN_ROUTE,
         /// A chain of nftables, by family and name. The value's first line is its hook, or empty; the others are rules.
         CHAIN,
         /// The value of an nftables map element, by family, map and key; empty for a set.

@@ -32,18 +32,19 @@ final class KernelReader {
 
     private void readRoutes(Map<KernelEntry, String> found) throws InterruptedException {
         for (String family : List.of("-4", "-6")) {
-            String[] ip = {"ip", family, "route", "show", "dev", MeshRules.NODE_LINK};
+            String[] ip = {
+                "ip", family, "route", "show", "table", "all", "dev", MeshRules.NODE_LINK
+            };
             Command.Result routes = host.command(Host.NODE, ip).run();
-            routes.out()
-                    .lines()
-                    .filter(line -> line.contains(" via "))
-                    .forEach(line ->
-                            found.put(
-                                    new KernelEntry(
-                                            Host.NODE,
-                                            Kind.ROUTE,
-                                            line.substring(0, line.indexOf(' '))),
-                                    ""));
+            for (String line :
+                    routes.out().lines().filter(each -> each.contains(" via ")).toList()) {
+                String range = line.substring(0, line.indexOf(' '));
+                if (line.contains(" table " + MeshRouting.TABLE + " ")) {
+                    found.put(new KernelEntry(Host.NODE, Kind.ROUTE, range), "");
+                } else if (!line.contains(" table ")) {
+                    found.put(new KernelEntry(Host.NODE, Kind.MAIN_ROUTE, range), "");
+                }
+            }
         }
     }
 

@@ -42,6 +42,7 @@ final class KernelState {
     private final Map<KernelEntry, Held> inForce = new HashMap<>();
     private final Map<String, NetworkDelivery> open = new HashMap<>();
     private final StaleFlows flows;
+    private final NodeGuard guard;
     private final Tunnel tunnel;
     private final SiteTunnel sites;
 
@@ -65,6 +66,7 @@ final class KernelState {
         this.reader = new KernelReader(host);
         this.ports = ports;
         this.flows = new StaleFlows(host);
+        this.guard = new NodeGuard(host);
         this.tunnel = new Tunnel(host, keys);
         this.sites = new SiteTunnel(host, keys);
         this.desiredState = new DesiredState(table, host, ports);
@@ -117,6 +119,7 @@ final class KernelState {
         AffectedObjects now = affectedObjects;
         affectedObjects = AffectedObjects.nothing();
         closeGone(now.networks());
+        boolean guarded = !complete || guard.follow(table);
         TunnelPeers wanted = TunnelPeers.ofEncrypted(table, host);
         if (!wanted.equals(peers)) {
             peers = wanted;
@@ -133,7 +136,7 @@ final class KernelState {
         for (String place : inOrder(doubtful)) {
             repair(place);
         }
-        return doubtful.isEmpty();
+        return doubtful.isEmpty() && guarded;
     }
 
     /// A peer comes before the first entry that sends frames to it, and goes after the last one.
@@ -256,7 +259,7 @@ final class KernelState {
                 namespaces.close(place);
             }
         }
-        int wrong = 0;
+        int wrong = guard.repair();
         var places = new HashSet<>(open.keySet());
         places.add(Host.NODE);
         places.add(tunnel.place);
@@ -437,7 +440,7 @@ final class KernelState {
 
     /// What differs from the desired state. Repairs nothing.
     List<KernelDifference> differences() throws InterruptedException {
-        var all = new ArrayList<KernelDifference>();
+        var all = new ArrayList<>(guard.differences());
         for (String place : doubtful) {
             all.add(refused(place));
         }

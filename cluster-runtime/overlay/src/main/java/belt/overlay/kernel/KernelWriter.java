@@ -82,6 +82,14 @@ final class KernelWriter {
                     .forEach(kernelEntry -> families.add(kernelEntry.family()));
             host.filter(place, FilterText.declarations(place, List.copyOf(families)) + rules);
         }
+        // last: open connections need it until the rules mark their packets
+        host.batch(
+                place,
+                "ip",
+                difference.gone().keySet().stream()
+                        .filter(each -> each.kind() == KernelEntry.Kind.MAIN_ROUTE)
+                        .map(each -> "route del " + route(each.key(), "main"))
+                        .toList());
     }
 
     private static void remove(
@@ -95,8 +103,8 @@ final class KernelWriter {
                             key.indexOf(':') < 0
                                     ? "route del local " + key + "/32 dev lo"
                                     : "addr del " + key + "/128 dev br0");
-            case ROUTE -> links.add("route del " + key + " dev " + MeshRules.NODE_LINK);
-            case MAC, CHAIN, ELEMENT -> {}
+            case ROUTE -> links.add("route del " + route(key, MeshRouting.TABLE));
+            case MAIN_ROUTE, MAC, CHAIN, ELEMENT -> {}
         }
     }
 
@@ -115,16 +123,14 @@ final class KernelWriter {
                             key.indexOf(':') < 0
                                     ? "route replace local " + key + "/32 dev lo"
                                     : "addr replace " + key + "/128 dev br0 nodad preferred_lft 0");
-            case ROUTE ->
-                    links.add(
-                            "route replace "
-                                    + key
-                                    + " via "
-                                    + MeshRules.ingressAddress(DesiredState.family(key))
-                                    + " dev "
-                                    + MeshRules.NODE_LINK);
+            case ROUTE -> links.add("route replace " + route(key, MeshRouting.TABLE));
             case MAC -> links.add("link set dev " + key + " address " + value);
-            case CHAIN, ELEMENT -> {}
+            case MAIN_ROUTE, CHAIN, ELEMENT -> {}
         }
+    }
+
+    private static String route(String range, String table) {
+        String via = MeshRules.ingressAddress(DesiredState.family(range));
+        return range + " via " + via + " dev " + MeshRules.NODE_LINK + " table " + table;
     }
 }

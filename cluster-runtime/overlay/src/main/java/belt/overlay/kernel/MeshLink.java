@@ -10,6 +10,9 @@ import java.util.TreeMap;
 
 /// The pair of links between the node and its ingress network, and the settings that let the node forward there.
 record MeshLink(Host host, NetworkDelivery ingress) {
+    private static final List<String> OF_OLDER_BUILD =
+            List.of("FORWARD -m connmark --mark 0x62656c00/0xffffff00 -j ACCEPT".split(" "));
+
     void open() throws InterruptedException {
         String place = host.place(ingress.network().id());
         int mtu = NetworkMtu.of(ingress, host);
@@ -65,13 +68,12 @@ record MeshLink(Host host, NetworkDelivery ingress) {
     /// The node's settings that the pair needs.
     private Map<String, String> settings() {
         var settings = new TreeMap<String, String>();
-        settings.put("net.ipv4.ip_forward", "1");
+        DesiredState.families(ingress).forEach(each -> settings.put(ForwardPolicy.key(each), "1"));
         // 127.0.0.1 reaches published ports; a rule blocks access to 127.0.0.1 from outside
         settings.put("net.ipv4.conf." + MeshRules.NODE_LINK + ".route_localnet", "1");
         settings.put("net.ipv4.conf." + MeshRules.NODE_LINK + ".rp_filter", "0");
-        if (DesiredState.families(ingress).contains("ip6")) {
-            settings.put("net.ipv6.conf.all.forwarding", "1");
-        }
+        // where the host filters on all links, the way back is looked up with the packet's mark
+        settings.put("net.ipv4.conf." + MeshRules.NODE_LINK + ".src_valid_mark", "1");
         return settings;
     }
 
@@ -92,7 +94,15 @@ record MeshLink(Host host, NetworkDelivery ingress) {
     ///
     /// @return the number of corrected rules and settings
     int consent() throws InterruptedException {
-        return host.in(Host.NODE, this::set) + forward().keep();
+        int missing = forward().keep();
+        if (missing > 0) {
+            forward(List.of(OF_OLDER_BUILD)).remove();
+        }
+        int wrong = missing;
+        for (String family : DesiredState.families(ingress)) {
+            wrong += new ForwardPolicy(host).enable(family) + new MeshRouting(host, family).keep();
+        }
+        return wrong + host.in(Host.NODE, this::set);
     }
 
     /// What {@link #open} and {@link #consent} would correct.
@@ -105,6 +115,12 @@ record MeshLink(Host host, NetworkDelivery ingress) {
         }
         var all = new ArrayList<>(host.in(Host.NODE, () -> wrongSettings(where)));
         all.addAll(forward().differences(where));
+        for (String family : DesiredState.families(ingress)) {
+            if (!new MeshRouting(host, family).stands()) {
+                String what = family + " rules for routing table " + MeshRouting.TABLE;
+                all.add(new KernelDifference(KernelDifference.Kind.ENTRY, where, what));
+            }
+        }
         return all;
     }
 
@@ -125,15 +141,14 @@ record MeshLink(Host host, NetworkDelivery ingress) {
     private ForwardRules forward() {
         var rules = new ArrayList<>(ForwardRules.through(MeshRules.NODE_LINK));
         // to tasks that are not on the ingress network
-        rules.add(
-                List.of(
-                        "FORWARD",
-                        "-m",
-                        "connmark",
-                        "--mark",
-                        "0x62656c00/0xffffff00",
-                        "-j",
-                        "ACCEPT"));
+        String mark = Marks.TO_NODE + "/" + Marks.WAY;
+        String rule =
+                "FORWARD -m conntrack --ctstate DNAT -m connmark --mark " + mark + " -j ACCEPT";
+        rules.add(List.of(rule.split(" ")));
+        return forward(rules);
+    }
+
+    private ForwardRules forward(List<List<String>> rules) {
         boolean ipv6 = DesiredState.families(ingress).contains("ip6");
         return new ForwardRules(
                 host, ipv6 ? List.of("iptables", "ip6tables") : List.of("iptables"), rules);
@@ -145,6 +160,7 @@ record MeshLink(Host host, NetworkDelivery ingress) {
         var text = new StringBuilder();
         for (String family : DesiredState.families(ingress)) {
             text.append("add table " + family + " belt\ndelete table " + family + " belt\n");
+            new MeshRouting(host, family).remove();
         }
         host.filter(Host.NODE, text.toString());
         forward().remove();

@@ -1,5 +1,6 @@
 package belt.overlay.kernel;
 
+import belt.api.Message.Backend;
 import belt.api.Message.MeshPort;
 import belt.api.Message.NetworkDelivery;
 import belt.api.Message.ServiceKey;
@@ -13,19 +14,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// Forwarding of published ports on this node: rules in the node's own namespace, and in that of the ingress network,
-/// which a pair of links connects.
+/// Forwarding of published ports in the node's own namespace, which a pair of links connects to that of the ingress
+/// network. The node has no route to the network's range for anything but the connections that these rules redirect.
 record MeshRules(NetworkTable table, Host host, NetworkDelivery ingress) {
     /// The node's end of the pair.
     static final String NODE_LINK = "belt0";
 
     /// The ingress network's end of the pair.
     static final String INGRESS_LINK = "host0";
-
-    /// Marks of connections to published ports; `HIDES` masquerades the client. The bytes spell `bel`.
-    private static final String KEEPS = "0x62656c00";
-
-    private static final String HIDES = "0x62656c01";
 
     static String nodeAddress(String family) {
         return family.equals("ip") ? "169.254.77.1" : "fdbe:1700:77::1";
@@ -35,40 +31,80 @@ record MeshRules(NetworkTable table, Host host, NetworkDelivery ingress) {
         return family.equals("ip") ? "169.254.77.2" : "fdbe:1700:77::2";
     }
 
+    /// Stands in for a task that has the node's own address.
+    static String namesakeAddress(String family) {
+        return family.equals("ip") ? "169.254.77.5" : "fdbe:1700:77::5";
+    }
+
+    /// Whether an address lies in the ingress network's range.
+    static boolean covers(NetworkDelivery ingress, String address) {
+        return Cidr.find(address).stream()
+                .anyMatch(one ->
+                        ingress.network().subnets().stream()
+                                .anyMatch(subnet -> Cidr.parse(subnet.range()).contains(one)));
+    }
+
     void base(Map<KernelEntry, String> entries) {
         for (String family : DesiredState.families(ingress)) {
             node(family, entries);
-            inside(family, entries);
+            marks(family, entries);
         }
-        entries.put(
-                new KernelEntry(host.place(ingress.network().id()), Kind.CHAIN, "bridge pre"),
-                """
-                type filter hook prerouting priority 50;
-                meta mark != 0 ether daddr set meta mark map @back\
-                """);
         for (Subnet subnet : ingress.network().subnets()) {
             entries.put(new KernelEntry(Host.NODE, Kind.ROUTE, subnet.range()), "");
         }
+        if (covers(ingress, host.address())) {
+            String namesake = namesakeAddress(DesiredState.family(host.address()));
+            entries.put(new KernelEntry(Host.NODE, Kind.ROUTE, namesake), "");
+        }
     }
 
-    /// Replies to connections that came through another node get that node's mark, by which the bridge sends them back.
-    private void inside(String family, Map<KernelEntry, String> entries) {
-        entries.put(
-                new KernelEntry(host.place(ingress.network().id()), Kind.CHAIN, family + " marks"),
-                """
-                type filter hook prerouting priority -150;
-                ct state new ct mark set ether saddr map @entry
-                ct direction reply ct mark != 0 meta mark set ct mark\
-                """);
+    /// Marks packets for {@link MeshRouting}, also those of connections that an older build let in or out.
+    private void marks(String family, Map<KernelEntry, String> entries) {
+        String inRange = family + " saddr { " + ranges(family) + " } ";
+        String mark = " " + Marks.MARK_PACKET;
+        String older =
+                Marks.OF_OLDER_BUILD + " ct reply " + inRange + "ct mark set " + Marks.TO_INGRESS;
+        chain(
+                entries,
+                family,
+                "marks",
+                "type filter hook prerouting priority -90;",
+                older,
+                "iifname %s ct direction original %s%s"
+                        .formatted(NODE_LINK, inRange, Marks.set(Marks.FROM_INGRESS)),
+                "ct mark & " + Marks.TO_INGRESS + " != 0" + mark);
+        // before the redirection, which routes the packet again
+        chain(
+                entries,
+                family,
+                "own_marks",
+                "type route hook output priority -140;",
+                older,
+                Marks.leads(Marks.TO_INGRESS) + " ct direction original" + mark,
+                Marks.leads(Marks.FROM_INGRESS) + " ct direction reply" + mark);
+    }
+
+    private String ranges(String family) {
+        return ingress.network().subnets().stream()
+                .map(Subnet::range)
+                .filter(range -> DesiredState.family(range).equals(family))
+                .collect(Collectors.joining(", "));
     }
 
     private void node(String family, Map<KernelEntry, String> entries) {
-        String ports = "fib daddr type local meta l4proto . th dport vmap @ports";
+        String byPort = " meta l4proto . th dport vmap @ports";
+        String ports = "fib daddr type local" + byPort;
         chain(entries, family, "pre", "type nat hook prerouting priority -101;", ports);
         String loopback = family.equals("ip") ? "127.0.0.0/8" : "::1";
         // packets from ::1 may not leave by another link: the process holding the port replies
         String notLoopback = family.equals("ip") ? "" : "ip6 daddr != ::1 ";
-        chain(entries, family, "out", "type nat hook output priority -101;", notLoopback + ports);
+        chain(
+                entries,
+                family,
+                "out",
+                "type nat hook output priority -101;",
+                notLoopback + ports,
+                family + " daddr " + ingressAddress(family) + byPort); // see MeshEntrance
         chain(
                 entries,
                 family,
@@ -94,22 +130,26 @@ record MeshRules(NetworkTable table, Host host, NetworkDelivery ingress) {
 
     /// Masquerades clients to which replies would not return otherwise.
     private List<String> wayBack(String family, String loopback) {
-        String ranges =
-                ingress.network().subnets().stream()
-                        .map(Subnet::range)
-                        .filter(range -> DesiredState.family(range).equals(family))
-                        .collect(Collectors.joining(", "));
-        boolean own = DesiredState.family(host.address()).equals(family);
-        String asNode = own ? "snat to " + host.address() : "masquerade";
-        var rules = new ArrayList<String>();
+        boolean own =
+                DesiredState.family(host.address()).equals(family)
+                        && !covers(ingress, host.address());
+        // every node has the same address on the link: random ports keep their connections apart
+        String asNode = own ? "snat to " + host.address() : "masquerade fully-random";
+        String unroutable =
+                String.join(
+                        ", ",
+                        loopback,
+                        nodeAddress(family),
+                        ingressAddress(family),
+                        ranges(family));
         String in = "oifname " + NODE_LINK + " ";
-        rules.add(in + family + " saddr { " + loopback + ", " + ranges + " } " + asNode);
-        rules.add(in + "ct mark " + HIDES + " " + asNode);
-        rules.add("oifname " + NODE_LINK + " accept");
-        // tasks that are not on the ingress network have to reply to this node
-        rules.add("oifname != lo ct mark { " + KEEPS + ", " + HIDES + " } masquerade");
-        rules.add(family + " saddr { " + ranges + " } masquerade");
-        return rules;
+        return List.of(
+                in + family + " saddr { " + unroutable + " } " + asNode,
+                in + "ct mark & %1$s == %1$s ".formatted(Marks.TO_INGRESS_HIDDEN) + asNode,
+                in + "accept",
+                // tasks that are not on the ingress network have to reply to this node
+                "oifname != lo ct status dnat " + Marks.leads(Marks.TO_NODE) + " masquerade",
+                family + " saddr " + ingressAddress(family) + " masquerade");
     }
 
     private static void chain(
@@ -125,38 +165,65 @@ record MeshRules(NetworkTable table, Host host, NetworkDelivery ingress) {
 
     void port(MeshPort port, Map<KernelEntry, String> entries) {
         String protocol = port.protocol().name().toLowerCase(Locale.ROOT);
-        var key = new ServiceKey(ingress.network().id(), port.service());
         for (String family : DesiredState.families(ingress)) {
-            var targets = new ArrayList<String>();
-            for (String address : DesiredState.serving(table, key, family)) {
-                targets.add(address + " . " + port.target());
-            }
-            int onTheNetwork = targets.size();
-            port.others().stream()
-                    .filter(each -> Cidr.find(each.address()).isPresent())
-                    .filter(each -> DesiredState.family(each.address()).equals(family))
-                    .forEach(each -> targets.add(each.address() + " . " + each.port()));
-            // 127.0.0.1 cannot leave by the node's links: the process that holds the port replies
-            String loopback =
-                    family.equals("ip") && targets.size() > onTheNetwork
-                            ? "\nip daddr 127.0.0.0/8 return"
-                            : "";
-            if (!targets.isEmpty()) {
+            List<String> rules = redirections(port, protocol, family);
+            if (!rules.isEmpty()) {
                 String chain = "p_" + protocol + "_" + port.published();
-                entries.put(
-                        new KernelEntry(Host.NODE, Kind.CHAIN, family + " " + chain),
-                        loopback
-                                + "\nct mark set "
-                                + (port.hidesClient() ? HIDES : KEEPS)
-                                + "\nmeta l4proto "
-                                + protocol
-                                + " dnat to "
-                                + DesiredState.spread(targets));
+                chain(entries, family, chain, "", rules.toArray(String[]::new));
                 String element = " ports " + protocol + " . " + port.published();
                 entries.put(
                         new KernelEntry(Host.NODE, Kind.ELEMENT, family + element),
                         "goto " + chain);
             }
         }
+    }
+
+    private List<String> redirections(MeshPort port, String protocol, String family) {
+        var key = new ServiceKey(ingress.network().id(), port.service());
+        var tasks = new ArrayList<String>();
+        var nodes = new ArrayList<String>();
+        for (String address : DesiredState.serving(table, key, family)) {
+            tasks.add(reachable(address) + " . " + port.target());
+        }
+        for (Backend each : port.others()) {
+            if (Cidr.find(each.address()).isEmpty()
+                    || !DesiredState.family(each.address()).equals(family)) {
+                continue;
+            }
+            if (MeshEntrance.isOnIngress(port, each)) {
+                tasks.add(reachable(each.address()) + " . " + each.port());
+            } else {
+                nodes.add(each.address() + " . " + each.port());
+            }
+        }
+        String redirect = " meta l4proto " + protocol + " dnat to ";
+        var rules = new ArrayList<String>();
+        if (!nodes.isEmpty()) {
+            if (family.equals("ip")) {
+                // 127.0.0.1 cannot leave by the node's links: the process that holds the port
+                // replies
+                rules.add("ip daddr 127.0.0.0/8 return");
+            }
+            int all = tasks.size() + nodes.size();
+            String share =
+                    tasks.isEmpty() ? "" : "numgen inc mod " + all + " >= " + tasks.size() + " ";
+            rules.add(share + Marks.set(Marks.TO_NODE) + redirect + DesiredState.spread(nodes));
+        }
+        if (!tasks.isEmpty()) {
+            String way = port.hidesClient() ? Marks.TO_INGRESS_HIDDEN : Marks.TO_INGRESS;
+            rules.add(
+                    Marks.set(way)
+                            + " "
+                            + Marks.MARK_PACKET
+                            + redirect
+                            + DesiredState.spread(tasks));
+        }
+        return rules;
+    }
+
+    /// No rule takes the node's own address away from it: a task that has the same one is reached at another
+    /// address, which {@link IngressRules} redirect once more.
+    private String reachable(String task) {
+        return task.equals(host.address()) ? namesakeAddress(DesiredState.family(task)) : task;
     }
 }

@@ -56,6 +56,13 @@ class KernelRepairIT {
                     LINK    | node: ip route flush dev belt0
                     SETTING | node: sysctl -qw net.ipv4.ip_forward=0
                     RULE    | node: nft add rule ip belt pre drop
+                    RULE    | node: nft flush chain inet belt_guard input
+                    ENTRY   | node: ip route flush table 7710
+                    ENTRY   | node: ip route add 10.60.0.0/24 via 169.254.77.2
+                    ENTRY   | node: ip rule del pref 5202
+                    ENTRY   | node: ip -6 rule del pref 5203
+                    SETTING | node: sysctl -qw net.ipv4.conf.belt0.src_valid_mark=0
+                    RULE    | ingress: nft flush set ip belt targets
                     RULE    | shop: nft flush chain ip belt pre
                     RULE    | shop: nft delete table ip6 belt
                     RULE    | shop: nft insert rule ip belt pre drop

@@ -84,7 +84,7 @@ final class TwoNodes {
                         host,
                         "sh",
                         "-c",
-                        "ip -br link; ip -br addr; ip route; ip -6 route; ip rule;"
+                        "ip -br link; ip -br addr; ip route; ip -6 route; ip rule; ip -6 rule;"
                                 + " nft -s list ruleset")
                 .output();
     }
