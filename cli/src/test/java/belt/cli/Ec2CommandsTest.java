@@ -160,7 +160,7 @@ class Ec2CommandsTest {
         run.belt(0, "-c", "demo", "ls", "-o", "wide");
         assertThat(run.out)
                 .contains("SITE")
-                .containsPattern("aws/us-east-1 +172\\.31\\.")
-                .containsPattern("aws/eu-west-1 +172\\.31\\.");
+                .containsPattern("aws/us-east-1\\s+172\\.31\\.")
+                .containsPattern("aws/eu-west-1\\s+172\\.31\\.");
     }
 }

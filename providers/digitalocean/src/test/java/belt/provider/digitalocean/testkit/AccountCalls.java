@@ -138,7 +138,7 @@ final class AccountCalls {
                                 "region",
                                 region,
                                 "ip_range",
-                                "10.108.0.0/20",
+                                Guests.vpc(region),
                                 "default",
                                 true,
                                 "created_at",
