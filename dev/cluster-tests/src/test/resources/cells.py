@@ -1,6 +1,6 @@
 # Both ends of the isolation table.
-#   serve FOLDER PORT...    echoes over TCP and UDP; a datagram "frame NAME" makes the file FOLDER/NAME
-#   ask FOLDER ATTEMPT...   prints those that succeed; each is SECONDS,KIND,ADDRESS,PORT[,SEGMENT,TASK]
+#   serve FOLDER ADDRESS PORT...  echoes over TCP and UDP; a datagram "frame NAME" makes the file FOLDER/NAME
+#   ask FOLDER ATTEMPT...         prints those that succeed; each is SECONDS,KIND,ADDRESS,PORT[,SEGMENT,TASK]
 import os, socket, struct, sys, threading, time, uuid
 
 FRAME_PORT = 9001
@@ -70,9 +70,9 @@ def attempt(text):
 
 
 if sys.argv[1] == "serve":
-    for port in map(int, sys.argv[3:]):
+    for port in map(int, sys.argv[4:]):
         datagrams = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
-        datagrams.bind(("", port))
+        datagrams.bind((sys.argv[3], port))
         threading.Thread(target=serve_udp, args=(datagrams,), daemon=True).start()
         threading.Thread(target=serve_tcp, args=(socket.create_server(("", port), backlog=64),), daemon=True).start()
     end = time.time() + 600

@@ -49,8 +49,9 @@ record IsolationTable(Operator operator, Map<String, String> addresses) {
             for (String node : WORKERS) {
                 Task task = target(node);
                 tasks.add(task);
-                servers.add(cells(task.namespace(), List.of("serve", folder + "", "9000", "9001")));
-                servers.add(cells(on(node, NAMESPACE), List.of("serve", folder + "", "7946")));
+                servers.add(serve(task.namespace(), folder, "0.0.0.0 9000 9001"));
+                // on the node's address, or datagrams are answered from that of the client's link
+                servers.add(serve(on(node, NAMESPACE), folder, addresses.get(node) + " 7946"));
             }
             compare(folder, tasks);
         } finally {
@@ -207,7 +208,7 @@ record IsolationTable(Operator operator, Map<String, String> addresses) {
     private List<String> ask(String namespace, Path folder, List<String> all, List<String> awaited)
             throws IOException, InterruptedException {
         var words = new ArrayList<>(List.of("ask", folder.toString()));
-        all.forEach(each -> words.add((awaited.contains(each) ? "60," : "2,") + each));
+        all.forEach(each -> words.add((awaited.contains(each) ? "30," : "2,") + each));
         return cells(namespace, words)
                 .end()
                 .succeeds()
@@ -215,6 +216,10 @@ record IsolationTable(Operator operator, Map<String, String> addresses) {
                 .lines()
                 .map(line -> line.substring(line.indexOf(',') + 1))
                 .toList();
+    }
+
+    private Running serve(String namespace, Path folder, String where) throws IOException {
+        return cells(namespace, List.of("serve", folder.toString(), where));
     }
 
     /// The nodes have no python, the host does.
