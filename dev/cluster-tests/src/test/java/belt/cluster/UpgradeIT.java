@@ -18,11 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 /// A cluster that the released belt has made is upgraded while its service answers.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UpgradeIT {
-    /// The commit whose nodes users have; `-Dbelt.released=daee63d` names the release before.
-    private static final String RELEASED =
-            System.getProperty("belt.released", "d35f52341f4f4724ca7d0cf34deef04e71688c4b");
+    /// The commit whose nodes users have.
+    private static final String LAST = "d35f52341f4f4724ca7d0cf34deef04e71688c4b";
+
+    /// `-Dbelt.released=daee63d` starts from the release before.
+    private static final String RELEASED = System.getProperty("belt.released", LAST);
 
     private static final Path CLONE = Operator.CLONE.resolve("target/released");
+    private static final String INGRESS_ROUTES = "ip route show table main root 10.0.0.0/16";
     private static final String VERSION = "0.2.0";
     private static final Path BUNDLES =
             Operator.CLONE.resolve("cluster-runtime/daemon/target/bundle");
@@ -97,6 +100,10 @@ class UpgradeIT {
         operator.belt("docker", "swarm", "update", "--dispatcher-heartbeat", "20s").succeeds();
         List<String> tasks = runningTasks();
         List<String> addresses = addresses();
+        if (RELEASED.equals(LAST)) { // else the checks at the end would show nothing
+            assertThat(onNode("worker1", INGRESS_ROUTES)).isNotEmpty();
+            assertThat(fromANeighbour()).isEqualTo("200");
+        }
         Running client = requests();
 
         operator.belt("manager", "upgrade", "-y").succeeds();
@@ -113,6 +120,36 @@ class UpgradeIT {
         }
         assertThat(operator.belt("node", "upgrade").succeeds().out()).isEqualTo("nothing to do\n");
         assertThat(addresses()).isEqualTo(addresses);
+        for (String node : NODES) {
+            assertThat(onNode(node, INGRESS_ROUTES)).as(node).isEmpty();
+        }
+        assertThat(fromANeighbour()).isEqualTo("000");
+    }
+
+    /// The status with which a task's own port answers this host, which is on the nodes' segment, through the task's node
+    /// as its router; 000 if it does not.
+    private String fromANeighbour() throws IOException, InterruptedException {
+        String tasks = "docker service ps -f desired-state=running --format {{.Node}} web";
+        String node =
+                operator.belt(tasks.split(" ", -1))
+                        .succeeds()
+                        .out()
+                        .lines()
+                        .findFirst()
+                        .orElseThrow();
+        String task =
+                onNode(
+                        node,
+                        "docker inspect -f '{{.NetworkSettings.Networks.ingress.IPAddress}}' $(docker ps -lq -f name=web -f status=running)");
+        String route = task + " via " + operator.belt("ip", node).succeeds().out().strip();
+        String script =
+                """
+                set -e
+                ip route add %1$s
+                curl -s -m 3 -o /dev/null -w '%%{http_code}' http://%2$s/ || true
+                ip route del %1$s
+                """;
+        return operator.run(List.of("sh", "-c", script.formatted(route, task))).succeeds().out();
     }
 
     private List<String> versions() throws IOException, InterruptedException {
