@@ -52,7 +52,9 @@ public record Comparison(
                 grows ? apis.manager().client().nodes() : List.of(),
                 clusterContext);
         boolean whole = !UpPlanner.isOutOfSight(file, currentState);
-        List<UpStep> steps = UpPlanner.plan(file, currentState);
+        List<UpStep> steps =
+                UpPlanner.plan(
+                        file, currentState, SizeNames.of(file, currentState, clusterContext));
         PoolCheck.check(file, steps, currentState, clusterContext, apis);
         return new Comparison(
                 currentState,

@@ -20,9 +20,18 @@ public final class UpPlanner {
     ///
     /// @throws BeltException.InvalidInput for a change that requires rebuilding a machine
     public static List<UpStep> plan(ClusterFile file, CurrentState currentState) {
+        return plan(file, currentState, Map.of());
+    }
+
+    /// @param sizes what providers call the sizes of groups, where that is not the file's word
+    static List<UpStep> plan(
+            ClusterFile file, CurrentState currentState, Map<ClusterFile.Machines, String> sizes) {
         var steps = new ArrayList<UpStep>();
         for (ClusterFile.Machines group : file.machines()) {
-            group.names().forEach(name -> refuseRebuild(group, currentState.machines().get(name)));
+            String size = sizes.getOrDefault(group, group.size());
+            for (String name : group.names()) {
+                refuseRebuild(group, size, currentState.machines().get(name));
+            }
         }
         for (ClusterFile.Machines group : MachineGroups.merged(file.machines())) {
             machines(group, currentState, steps);
@@ -78,11 +87,12 @@ public final class UpPlanner {
         }
     }
 
-    private static void refuseRebuild(ClusterFile.Machines group, @Nullable Machine machine) {
+    private static void refuseRebuild(
+            ClusterFile.Machines group, String size, @Nullable Machine machine) {
         if (machine == null || machine.state() == MachineState.NEW) {
             return;
         }
-        boolean otherSize = !group.size().equals(machine.size());
+        boolean otherSize = !group.size().equals(machine.size()) && !size.equals(machine.size());
         if (otherSize || !group.provider().equals(machine.provider())) {
             throw new BeltException.InvalidInput(
                             YamlProblem.BAD_VALUE,
