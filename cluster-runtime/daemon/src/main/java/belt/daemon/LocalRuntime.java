@@ -281,7 +281,7 @@ final class LocalRuntime implements NodeRuntime, AutoCloseable {
     }
 
     @Override
-    public void leaveNetworks() {
+    public void leaveNetworks() throws InterruptedException {
         if (networks != null) {
             networks.leave();
         }

@@ -9,6 +9,7 @@ import belt.api.Message.MeshPort;
 import belt.api.Message.NetworkDelivery;
 import belt.api.Message.NetworkUpdate;
 import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.engine.DockerEngine;
 import belt.linux.NetNamespace;
 import belt.model.Network;
@@ -51,6 +52,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeNetworks implements ContainerNetworks, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeNetworks.class);
     private static final Duration SAVE_DELAY = Duration.ofSeconds(1);
+    private static final Duration LEAVING = Duration.ofSeconds(10);
     private static final Duration PRUNE_RETRY = Duration.ofSeconds(5);
     private static final Duration BETWEEN_PATHS = Duration.ofSeconds(30);
 
@@ -199,10 +201,13 @@ public final class NodeNetworks implements ContainerNetworks, AutoCloseable {
         }
     }
 
-    /// Removes all networks from the node, which leaves the cluster.
-    public void leave() {
-        apply(TableFile.empty());
+    /// Removes all networks from the node, which leaves the cluster. Waits for the kernel, since beltd may be removed next.
+    public void leave() throws InterruptedException {
+        CompletableFuture<Void> removed = apply(TableFile.empty());
         tunnelKeys.replace();
+        if (!Deadline.in(LEAVING).await(Duration.ofMillis(20), removed::isDone)) {
+            LOG.warn("the cluster's networks were not removed within {}", LEAVING);
+        }
     }
 
     // ---- the engine's side ----

@@ -31,7 +31,7 @@ public interface NodeRuntime {
     CompletableFuture<Void> networks(Message.NetworkUpdate update);
 
     /// Removes the cluster's networks from the node, which leaves the cluster.
-    void leaveNetworks();
+    void leaveNetworks() throws InterruptedException;
 
     /// Applies the table of published ports.
     Consumer<Message.IngressTable> forwarder();
