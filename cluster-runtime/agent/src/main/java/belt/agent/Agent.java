@@ -128,6 +128,11 @@ public final class Agent implements AutoCloseable {
     }
 
     /// Ends the session and releases the tasks, which keep running.
+    /// For good: nothing more arrives from the leader.
+    public void endSession() {
+        session.close();
+    }
+
     @Override
     public void close() {
         session.close();

@@ -235,6 +235,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         if (!Deadline.in(timeout).await(Duration.ofMillis(20), () -> agent.taskCount() == 0)) {
             LOG.warn("{} tasks did not stop within {}", agent.taskCount(), timeout);
         }
+        agent.endSession(); // or the leader would send the networks again
         runtime.leaveNetworks();
     }
 
