@@ -34,6 +34,12 @@
           <forkCount>2</forkCount>
           <reuseForks>false</reuseForks>
           <runOrder>alphabetical</runOrder>
+          <!-- run by dev/more-tests -->
+          <excludes>
+            <exclude>**/DigitalOceanIT.java</exclude>
+            <exclude>**/Ec2IT.java</exclude>
+            <exclude>**/AcrossSitesIT.java</exclude>
+          </excludes>
         </configuration>
       </plugin>
     </plugins>

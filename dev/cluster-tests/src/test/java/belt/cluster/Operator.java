@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -25,12 +26,23 @@ final class Operator {
 
     private final Path clone;
     private final Path folder;
+    private final Map<String, String> environment;
 
     /// @param clone the clone whose launcher is used
     /// @param folder the working directory
     Operator(Path clone, Path folder) {
+        this(clone, folder, Map.of());
+    }
+
+    private Operator(Path clone, Path folder, Map<String, String> environment) {
         this.clone = clone;
         this.folder = folder;
+        this.environment = environment;
+    }
+
+    /// The same with more variables, and without those that name an account, a region or a server of a cloud.
+    Operator with(Map<String, String> variables) {
+        return new Operator(clone, folder, variables);
     }
 
     Path folder() {
@@ -71,6 +83,11 @@ final class Operator {
 
     private ProcessBuilder process(List<String> command) {
         var builder = new ProcessBuilder(command).directory(folder.toFile());
+        if (!environment.isEmpty()) {
+            builder.environment().keySet().removeIf(name -> name.matches("(AWS|DIGITALOCEAN)_.*"));
+            builder.environment().put("XDG_CONFIG_HOME", folder.resolve("config").toString());
+            builder.environment().putAll(environment);
+        }
         builder.environment().put("BELT_NO_BUILD", "1");
         builder.environment().put("XDG_STATE_HOME", folder.resolve("state").toString());
         builder.redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The quickstart on five local hosts, with failures: a killed leader, a lost worker host, a manager upgraded by hand,
-/// every beltd killed at once. The steps build on each other.
+/// every beltd killed at once. The steps build on each other. Run by `dev/more-tests`.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class QuickstartIT {

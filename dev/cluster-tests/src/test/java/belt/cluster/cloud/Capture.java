@@ -12,6 +12,10 @@ import java.util.List;
 
 /// The packets that cross one switch of the bed, recorded by tcpdump.
 public final class Capture implements AutoCloseable {
+    /// A filter for the packets that are neither the operator's nor for packages.
+    public static final String BETWEEN_MACHINES =
+            "ip and not host " + Laptop.PUBLIC_ADDRESS + " and not host " + Services.ADDRESS;
+
     private final Process process;
     private final Path file;
 
@@ -59,12 +63,14 @@ public final class Capture implements AutoCloseable {
 
     /// The packets so far that match a filter of tcpdump, as it prints them.
     public List<String> packets(String filter) throws InterruptedException {
-        // its exit status is 1 if the last packet is still being written
-        return Command.of("sh", "-c", "tcpdump -n -q -r - \"$1\" <\"$0\"", file.toString(), filter)
-                .run()
-                .out()
-                .lines()
-                .toList();
+        Command.Result read =
+                Command.of("sh", "-c", "tcpdump -n -q -r - \"$1\" <\"$0\"", file.toString(), filter)
+                        .run();
+        // the last packet may be half written
+        if (!read.succeeded() && !read.err().contains("truncated dump file")) {
+            throw new IllegalStateException("tcpdump cannot read " + file + ": " + read.err());
+        }
+        return read.out().lines().toList();
     }
 
     private static String text(Path file) {

@@ -1,0 +1,313 @@
+package belt.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.cluster.cloud.CloudBed;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What holds for every cluster that `belt up` makes with default options at the fake clouds. The steps build on each
+/// other; a subclass adds its own between 10 and 19.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class CloudClusterContract {
+    /// The region that belt takes by default.
+    static final String EC2_REGION = "us-east-1";
+
+    /// Every cluster has it at a cloud.
+    static final String WORKER = "worker1";
+
+    private static final Pattern NODE = Pattern.compile("on node (\\S+)");
+    private static final String TEN_MB = "10000000";
+
+    CloudBed bed;
+    Operator operator;
+    private HostState before;
+
+    /// The cluster no longer exists when the report of a failed run is read.
+    @RegisterExtension
+    final AfterTestExecutionCallback portrait =
+            context -> {
+                if (context.getExecutionException().isPresent()) {
+                    portray();
+                }
+            };
+
+    /// The keys `provider` and `machines` of the cluster's file.
+    abstract String machines() throws IOException, InterruptedException;
+
+    /// The names of all nodes, sorted.
+    abstract List<String> nodes();
+
+    /// The nodes that the operator can send a request to.
+    List<String> publicNodes() {
+        return nodes();
+    }
+
+    /// Adds the nodes that are not in the file.
+    void grow() throws IOException, InterruptedException {}
+
+    @BeforeAll
+    void comesUpFromOneFile(@TempDir Path folder) throws IOException, InterruptedException {
+        Needs.assumeMet();
+        Needs.assumeProgram("tcpdump");
+        bed = CloudBed.start(Operator.CLONE, folder.resolve("disks"));
+        operator = new Operator(Operator.CLONE, folder).with(bed.environment());
+        operator.file("belt.yaml", "cluster: sky\ncompose: compose.yaml\n" + machines());
+        for (String name : List.of("compose.yaml", "probe.py")) {
+            Files.copy(Path.of("src/test/resources/probe", name), folder.resolve(name));
+        }
+        before = HostState.now();
+        try {
+            ok("up", "-y", "--accept-risk", "cost", "belt.yaml");
+            grow();
+        } catch (AssertionError e) {
+            portray();
+            throw e;
+        }
+    }
+
+    @Test
+    @Order(1)
+    void everyNodeLeadsToEveryTask() throws Exception {
+        meshIsWhole();
+    }
+
+    void meshIsWhole() throws InterruptedException {
+        for (String node : nodes()) {
+            leadsToEveryTask(node);
+        }
+    }
+
+    private void leadsToEveryTask(String node) throws InterruptedException {
+        becomes(
+                "the tasks that answer through " + node,
+                () -> tasksThrough(node),
+                Set.copyOf(nodes()));
+    }
+
+    /// With the error of a request that has failed.
+    private Set<String> tasksThrough(String node) {
+        String curl =
+                "curl -sS --fail-early -m 5 -H 'Connection: close' 'http://%s:8080/?[1-"
+                        + 4 * nodes().size()
+                        + "]'";
+        Operator.Result pages =
+                publicNodes().contains(node)
+                        ? shell(curl.formatted(address(node)))
+                        : belt("ssh", node, "--", curl.formatted("127.0.0.1"));
+        var tasks = new TreeSet<String>(pages.err().lines().toList());
+        NODE.matcher(pages.out()).results().forEach(each -> tasks.add(each.group(1)));
+        return tasks;
+    }
+
+    @Test
+    @Order(2)
+    void tasksSeeTheClientsAddress() {
+        for (String node : publicNodes()) {
+            String pages =
+                    shell(
+                                    "curl -sS -m 20 'http://%s:8080/?[1-%d]'"
+                                            .formatted(address(node), nodes().size()))
+                            .succeeds()
+                            .out();
+            assertThat(pages.lines().filter(line -> line.contains("asked by")))
+                    .as("through " + node)
+                    .hasSize(nodes().size())
+                    .allMatch(line -> line.endsWith("asked by [::ffff:" + CloudBed.OPERATOR + "]"));
+        }
+    }
+
+    @Test
+    @Order(3)
+    void tasksOfEveryPairOfNodesTalkByTcpAndUdp() throws Exception {
+        everyPairSays("hello");
+    }
+
+    void everyPairSays(String text) throws InterruptedException {
+        for (String node : nodes()) {
+            reachesEveryTask(node, text);
+        }
+    }
+
+    private void reachesEveryTask(String node, String text) throws InterruptedException {
+        becomes(
+                "the tasks that " + node + "'s reaches",
+                () -> probe(node, "pairs " + text),
+                "tcp %1$s\nudp %1$s".formatted(all()));
+    }
+
+    @Test
+    @Order(4)
+    void tenMegabytesPassAVirtualAddressToEveryTaskAndBack() {
+        for (String node : List.of(nodes().getFirst(), WORKER)) {
+            assertThat(probe(node, "spread tcp probe " + TEN_MB + " " + nodes().size()))
+                    .as("from " + node)
+                    .isEqualTo(all());
+        }
+    }
+
+    @Test
+    @Order(5)
+    void tenMegabytesPassAPublishedPortToEveryTaskAndBack() {
+        assertThat(fromOutside("tcp", WORKER, TEN_MB)).isEqualTo(all());
+    }
+
+    @Test
+    @Order(6)
+    void aPublishedUdpPortAnswersOutside() {
+        for (String node : publicNodes()) {
+            assertThat(fromOutside("udp", node, "512")).as("through " + node).isEqualTo(all());
+        }
+    }
+
+    /// Without the firewall the machine would answer at once, if only to refuse.
+    @Test
+    @Order(6)
+    void theFirewallKeepsTheMembersPortsFromTheOperator() {
+        String knock = "timeout 2 bash -c '</dev/tcp/%s/7946'".formatted(address(WORKER));
+        assertThat(shell(knock).code()).as("timeout's exit status").isEqualTo(124);
+    }
+
+    @Test
+    @Order(7)
+    void theDoctorFindsNothing() {
+        ok("doctor");
+    }
+
+    @Test
+    @Order(8)
+    void hasNothingToDoTheSecondTime() {
+        assertThat(ok("up", "-y", "belt.yaml")).startsWith("nothing to do");
+    }
+
+    @Test
+    @Order(20)
+    void aWorkerServesAgainAfterAStopAndAStart() throws Exception {
+        ok("stop", "-y", WORKER);
+        ok("start", "-y", WORKER);
+        leadsToEveryTask(WORKER);
+        reachesEveryTask(WORKER, "again");
+        ok("doctor");
+    }
+
+    @Test
+    @Order(21)
+    void downLeavesNothing() throws Exception {
+        ok("down", "-y", "--accept-risk", "data-loss", "belt.yaml");
+        assertThat(bed.ec2().guests()).isEmpty();
+        assertThat(bed.ec2().keysAndGroups(EC2_REGION)).containsExactly("default");
+        assertThat(bed.ocean().paid()).isEmpty();
+        assertThat(bed.ocean().keys()).isEmpty();
+        assertThat(bed.ocean().firewalls()).isEmpty();
+        assertThat(bed.ocean().tags()).isEmpty();
+        assertThat(operator.folder().resolve(".belt/sky")).doesNotExist();
+        becomes(
+                "what is left on this host",
+                () -> leftOnHost(HostState.leftSince(before)),
+                Set.of());
+    }
+
+    /// Those of the new things on this host that should be gone.
+    Set<String> leftOnHost(Set<String> things) {
+        return things;
+    }
+
+    @AfterAll
+    void removesTheClouds() throws InterruptedException {
+        if (bed != null) {
+            bed.close();
+        }
+    }
+
+    /// Runs `probe.py` in a node's task.
+    String probe(String node, String arguments) {
+        String task = "$(sudo docker ps -q -f name=sky_probe)";
+        Operator.Result said =
+                belt(
+                        "ssh",
+                        node,
+                        "--",
+                        "sudo docker exec " + task + " /usr/bin/python3 /probe.py " + arguments);
+        return (said.out() + said.err()).strip();
+    }
+
+    private String fromOutside(String protocol, String node, String bytes) {
+        return shell(
+                        "python3 probe.py spread %s %s %s %d"
+                                .formatted(protocol, address(node), bytes, nodes().size()))
+                .succeeds()
+                .out()
+                .strip();
+    }
+
+    String address(String node) {
+        return ok("ip", node).strip();
+    }
+
+    private String all() {
+        return String.join(" ", nodes());
+    }
+
+    /// Like {@link Operator#eventually}, but a failure shows the last value.
+    static <T> void becomes(String what, Supplier<T> look, T wanted) throws InterruptedException {
+        var seen = new ArrayList<T>();
+        try {
+            Operator.eventually(what, () -> seen.add(look.get()) && seen.getLast().equals(wanted));
+        } catch (AssertionError e) {
+            assertThat(seen).as(what).last().isEqualTo(wanted);
+            throw e;
+        }
+    }
+
+    String ok(String... words) {
+        return belt(words).succeeds().out();
+    }
+
+    private Operator.Result belt(String... words) {
+        var command = new ArrayList<>(List.of(Operator.CLONE.resolve("belt").toString()));
+        command.addAll(List.of(words));
+        return run(command);
+    }
+
+    Operator.Result shell(String script) {
+        return run(List.of("sh", "-c", script));
+    }
+
+    private Operator.Result run(List<String> command) {
+        try {
+            return operator.run(command);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private void portray() throws InterruptedException {
+        System.err.println(operator.portrait(List.of()));
+        System.err.println(
+                bed.askAll(
+                        "hostname; cat /etc/belt/beltd.yaml; ip -br addr; wg 2>&1; tail -n 10 /var/log/belt/join.log;"
+                                + " journalctl --no-pager -o cat -n 40 -u beltd"));
+    }
+}

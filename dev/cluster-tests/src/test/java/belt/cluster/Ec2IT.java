@@ -1,0 +1,53 @@
+package belt.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/// A cluster at the fake EC2. Run by `dev/more-tests`.
+class Ec2IT extends CloudClusterContract {
+    @Override
+    String machines() {
+        return """
+        provider: aws
+        machines:
+          - {name: manager1, role: manager}
+          - {name: "worker[1:2]"}
+        """;
+    }
+
+    @Override
+    List<String> nodes() {
+        return List.of("manager1", "worker1", "worker2");
+    }
+
+    @Test
+    @Order(10)
+    void tasksHaveJumboFrames() {
+        assertThat(probe(WORKER, "mtu")).isEqualTo("8951");
+    }
+
+    /// The answer to a task with a published port passes two routers.
+    @Test
+    @Order(10)
+    void theMetadataServiceIsAskedForThreeHops() {
+        assertThat(bed.ec2().liveInstances(EC2_REGION))
+                .hasSize(3)
+                .allSatisfy(id ->
+                        assertThat(bed.ec2().launchOf(EC2_REGION, id))
+                                .containsEntry("MetadataOptions.HttpPutResponseHopLimit", "3"));
+    }
+
+    /// The workers follow without being told: they know its private address.
+    @Test
+    @Order(11)
+    void theManagerComesBackWithAnotherPublicAddress() throws Exception {
+        String first = address("manager1");
+        ok("stop", "-y", "--accept-risk", "lose-quorum", "manager1");
+        ok("start", "-y", "manager1");
+        assertThat(address("manager1")).isNotEqualTo(first);
+        meshIsWhole();
+    }
+}
