@@ -9,10 +9,8 @@ import belt.operations.certificate.CertificateInspector;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
 import belt.operations.cluster.Nodes;
-import belt.operations.cluster.TranslatedServers;
 import belt.operations.invocation.Invocation;
-import belt.operations.ssh.ClusterSsh;
-import belt.operations.ssh.PortTunnel;
+import belt.operations.ssh.ApiRoutes;
 import belt.operations.state.ClusterState;
 import belt.operations.state.SecretWords;
 import belt.provider.Machine;
@@ -29,9 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /// The APIs of a cluster's machines, and which of them to ask: the nodes given with `--host`, else the active node,
@@ -65,14 +61,12 @@ public final class Apis implements AutoCloseable {
     private static final Duration HEAD_START = Duration.ofSeconds(1);
     private static final int KNOCK_MILLIS = 1000;
     private static final int MAX_PARALLEL = 16;
-    private static final int SSH_PORT = 22;
 
     private final Invocation invocation;
     private final ClusterState cluster;
     private final Duration answer;
     private final Map<String, ClusterClient> clients = new ConcurrentHashMap<>();
-    private final Map<String, Optional<PortTunnel>> tunnels = new ConcurrentHashMap<>();
-    private final Queue<PortTunnel> opened = new ConcurrentLinkedQueue<>();
+    private final ApiRoutes routes;
     private @Nullable Credentials credentials;
     private boolean silenceSaid;
     private boolean expiryChecked;
@@ -81,6 +75,7 @@ public final class Apis implements AutoCloseable {
         this.answer = answer;
         this.invocation = invocation;
         this.cluster = cluster;
+        this.routes = new ApiRoutes(invocation, cluster);
     }
 
     public static Apis of(Invocation invocation, ClusterState cluster) {
@@ -112,57 +107,22 @@ public final class Apis implements AutoCloseable {
     /// A machine's API. Nothing is sent yet, except to a server behind a router: that may be reached through SSH.
     public ClusterClient of(Machine machine) {
         Credentials own = credentials();
-        Optional<PortTunnel> tunnel = tunnelTo(machine);
-        String host = tunnel.isPresent() ? PortTunnel.HOST : address(machine);
-        int port = tunnel.map(PortTunnel::port).orElseGet(() -> port(invocation));
+        ApiRoutes.Place place =
+                routes.through(machine)
+                        .orElseGet(() -> new ApiRoutes.Place(address(machine), port(invocation)));
         // by its place too: a start may give a machine another address
         return clients.computeIfAbsent(
-                machine.name() + " " + host + " " + port,
+                machine.name() + " " + place,
                 _ ->
                         ClusterClient.of(
                                 own,
-                                host,
-                                port,
+                                place.host(),
+                                place.port(),
                                 TIMEOUT,
                                 answer,
                                 "belt "
                                         + String.join(
                                                 " ", SecretWords.forOthers(invocation.command()))));
-    }
-
-    /// A router that forwards another port to a server's sshd may forward the API's to another server.
-    private Optional<PortTunnel> tunnelTo(Machine machine) {
-        if (new TranslatedServers(cluster).find(machine).isEmpty()
-                || port(invocation) != ClusterClient.PORT) {
-            return Optional.empty();
-        }
-        Optional<PortTunnel> known = tunnels.get(machine.name());
-        if (known != null && known.map(each -> each.session().isConnected()).orElse(true)) {
-            return known;
-        }
-        Optional<PortTunnel> made =
-                machine.ssh().port() == SSH_PORT && knock(machine)
-                        ? Optional.empty()
-                        : open(machine);
-        made.ifPresent(opened::add);
-        tunnels.put(machine.name(), made);
-        return made;
-    }
-
-    private Optional<PortTunnel> open(Machine machine) {
-        try {
-            return Optional.of(
-                    PortTunnel.open(
-                            new ClusterSsh(invocation, cluster),
-                            machine,
-                            PortTunnel.HOST,
-                            ClusterClient.PORT));
-        } catch (BeltException e) {
-            invocation.out().detail(machine.name() + ": no API through SSH: " + e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        return Optional.empty();
     }
 
     /// What may be changed over an API that {@link #of} or {@link #manager} gave.
@@ -436,6 +396,6 @@ public final class Apis implements AutoCloseable {
     @Override
     public void close() {
         clients.values().forEach(ClusterClient::close);
-        opened.forEach(PortTunnel::close);
+        routes.close();
     }
 }

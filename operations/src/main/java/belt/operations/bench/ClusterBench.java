@@ -10,6 +10,7 @@ import belt.core.ShellWords;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.ClusterSites;
 import belt.operations.power.Managers;
 import belt.operations.ssh.ClusterSsh;
 import belt.provider.Machine;
@@ -183,11 +184,19 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
                 .sum();
     }
 
-    /// From one node to others; empty where it has no bash, or there are no others.
+    /// From one node to others of its site; empty where it has no bash, or there are no others.
     private Optional<Measure> connections(List<NodeSummary> nodes) throws InterruptedException {
+        ClusterSites sites = ClusterSites.of(clusterContext.cluster());
+        String site =
+                nodes.stream()
+                        .filter(NodeSummary::ready)
+                        .findFirst()
+                        .map(NodeSummary::site)
+                        .orElse("");
         List<Machine> machines =
                 clusterContext.cluster().inventory().machines().stream()
                         .filter(machine -> !machine.addresses().isEmpty())
+                        .filter(machine -> sites.network(machine).site().equals(site))
                         .filter(machine ->
                                 nodes.stream()
                                         .anyMatch(node ->
@@ -205,7 +214,8 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
                         machines.stream()
                                 .skip(1)
                                 .map(machine ->
-                                        machine.addresses().getFirst()
+                                        sites.clusterAddress(machine)
+                                                        .orElse(machine.addresses().getFirst())
                                                 + "/"
                                                 + Apis.port(clusterContext.invocation()))
                                 .toList());

@@ -6,6 +6,7 @@ import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.Nodes;
+import belt.operations.ssh.ApiRoutes;
 import belt.pki.Pem;
 import belt.provider.Machine;
 import java.io.IOException;
@@ -120,8 +121,15 @@ public record CertificateInspector(ClusterContext clusterContext) {
             return CertificateStatus.silent(machine.name(), "the machine has no address");
         }
         String address = machine.addresses().getFirst();
-        X509Certificate seen =
-                PresentedCertificate.of(address, Nodes.apiPort(clusterContext.invocation()));
+        X509Certificate seen;
+        try (var route = new ApiRoutes(clusterContext.invocation(), clusterContext.cluster())) {
+            ApiRoutes.Place place =
+                    route.through(machine)
+                            .orElseGet(() ->
+                                    new ApiRoutes.Place(
+                                            address, Nodes.apiPort(clusterContext.invocation())));
+            seen = PresentedCertificate.of(place.host(), place.port());
+        }
         var status = CertificateStatus.of(machine.name(), CertificateStatus.Kind.SERVER, seen, now);
         if (ca != null && !isIssuedBy(seen, ca)) {
             return status.withProblem("issued by another CA than this cluster's");

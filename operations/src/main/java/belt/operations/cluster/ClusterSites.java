@@ -48,6 +48,11 @@ public final class ClusterSites {
         }
     }
 
+    /// Whether belt 0.1 made its first machine.
+    public boolean flat() {
+        return flat;
+    }
+
     /// Whether the sites that a provider reports count in this cluster.
     public boolean heeds(String provider) {
         return !flat || Nodes.isExternal(provider);

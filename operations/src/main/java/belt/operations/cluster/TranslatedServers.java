@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 ///
 /// @param cluster keeps a line for each: the machine's id, and its cluster address
 public record TranslatedServers(ClusterState cluster) {
-    private static final String FILE = "translated-servers";
+    /// Its name in the cluster's folder.
+    public static final String FILE = "translated-servers";
 
     /// The cluster address of such a server; empty for every other machine.
     public Optional<String> find(Machine machine) {

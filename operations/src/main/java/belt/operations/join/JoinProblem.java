@@ -16,7 +16,7 @@ public enum JoinProblem implements ProblemCode {
             "join.site-unreachable",
             "Give the managers, and the nodes of all sites but one, a public address"),
     TOO_OLD(
-            "join.managers-too-old",
+            "join.nodes-too-old",
             "Run belt manager upgrade and belt node upgrade, then join again"),
     NO_ANSWER(
             "join.no-answer",

@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /// Gathers the sites of a cluster's members and of the machines that are to join, and checks them. Changes nothing.
@@ -98,7 +97,7 @@ public final class SiteSurvey {
     }
 
     /// @throws BeltException.InvalidInput if they cannot be one cluster
-    /// @throws BeltException.Refused if a manager knows nothing of sites
+    /// @throws BeltException.Refused if a member knows nothing of sites
     public void require() throws InterruptedException {
         if (!several()) {
             return;
@@ -126,7 +125,7 @@ public final class SiteSurvey {
         }
         parts.addAll(planned);
         SiteCheck.require(parts);
-        requireNewManagers();
+        SiteCheck.requireNewNodes(nodes);
     }
 
     /// The ranges of a machine's VPC, where that is the one of the provider's present options.
@@ -153,19 +152,6 @@ public final class SiteSurvey {
                                     + " are not known: "
                                     + e.getMessage());
             return List.of();
-        }
-    }
-
-    private void requireNewManagers() {
-        Optional<NodeSummary> old =
-                nodes.stream().filter(each -> each.manager() && !each.knowsSites()).findFirst();
-        if (old.isPresent()) {
-            throw new BeltException.Refused(
-                            JoinProblem.TOO_OLD,
-                            "the manager "
-                                    + old.get().hostname()
-                                    + " runs a beltd that knows nothing of sites, and the cluster would have several")
-                    .withRemedy("belt manager upgrade");
         }
     }
 }

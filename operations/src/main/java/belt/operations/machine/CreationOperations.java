@@ -9,6 +9,7 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
 import belt.operations.cluster.ClusterSites;
 import belt.operations.cluster.MachineLabels;
+import belt.operations.cluster.Nodes;
 import belt.operations.cluster.OperateProblem;
 import belt.operations.creation.ClusterLedger;
 import belt.operations.creation.Creation;
@@ -18,13 +19,13 @@ import belt.operations.creation.Finish;
 import belt.operations.creation.FirstBoot;
 import belt.operations.creation.FreeNames;
 import belt.operations.creation.HostKeyBoot;
-import belt.operations.creation.Item;
 import belt.operations.creation.Rollback;
 import belt.operations.creation.Stage;
 import belt.operations.creation.StageLog;
 import belt.operations.firewall.KeptRules;
 import belt.operations.firewall.SiteRules;
 import belt.operations.ssh.ClusterSsh;
+import belt.operations.state.ClusterState;
 import belt.operations.state.Journal;
 import belt.provider.Capability;
 import belt.provider.CreatePlan;
@@ -33,17 +34,18 @@ import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import belt.provider.ProviderType;
 import belt.provider.Selection;
+import java.nio.file.Files;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Makes machines through the journal, for every operation that needs some, and resumes or rolls back what was
@@ -190,16 +192,23 @@ public final class CreationOperations {
         return resumed;
     }
 
-    /// Lets the provider correct those machines of an order on which earlier creations installed nothing.
-    public static void amend(
-            MachineOrder machineOrder, MachineProvider provider, List<Creation> earlier) {
-        provider.amend(
-                machineOrder.request(),
-                earlier.stream()
-                        .flatMap(creation -> creation.items().stream())
-                        .filter(item -> !item.stage().isAtLeast(Stage.TUNED))
-                        .map(Item::name)
-                        .collect(Collectors.toSet()));
+    /// Lets the provider correct those machines of an order on which nothing was installed: earlier creations did not get so
+    /// far, or provisioning refused them before it issued a certificate.
+    public void amend(MachineOrder machineOrder, MachineProvider provider, List<Creation> earlier) {
+        var untouched = new HashSet<String>();
+        earlier.stream()
+                .flatMap(creation -> creation.items().stream())
+                .filter(item -> !item.stage().isAtLeast(Stage.TUNED))
+                .forEach(item -> untouched.add(item.name()));
+        ClusterState cluster = clusterContext.cluster();
+        if (!ClusterSites.of(cluster)
+                .flat()) { // the folders of older versions may lack certificates
+            Nodes.all(cluster).stream()
+                    .map(Machine::name)
+                    .filter(name -> !Files.exists(cluster.serverCertificate(name)))
+                    .forEach(untouched::add);
+        }
+        provider.amend(machineOrder.request(), untouched);
     }
 
     /// Resumes one.

@@ -117,10 +117,13 @@ public final class MachineOperations {
     }
 
     /// Gives own servers on which nothing was installed yet the options of a request.
-    public void amend(String provider, MachineRequest spec) throws InterruptedException {
+    ///
+    /// @param names those of its machines that are no nodes
+    public void amend(String provider, MachineRequest spec, List<String> names)
+            throws InterruptedException {
         ClusterState cluster = clusterContext.cluster();
         Set<String> untouched =
-                spec.names().stream()
+                names.stream()
                         .filter(name -> !Files.exists(cluster.serverCertificate(name)))
                         .collect(Collectors.toSet());
         try (MachineProvider open = clusterContext.open(provider, spec.options(), progress)) {

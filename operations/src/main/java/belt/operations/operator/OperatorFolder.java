@@ -1,6 +1,7 @@
 package belt.operations.operator;
 
 import belt.operations.cluster.ClusterSites;
+import belt.operations.cluster.TranslatedServers;
 import belt.operations.state.ClusterState;
 import belt.operations.state.Workspace;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ record OperatorFolder(ClusterState cluster, String operator) {
                         ? workspace.require(cluster.name())
                         : workspace.create(cluster.name(), cluster.config().driver(), Map.of());
         copy.save(cluster.config());
-        for (String file : List.of("machines.jsonl", ClusterSites.MARK)) {
+        for (String file : List.of("machines.jsonl", ClusterSites.MARK, TranslatedServers.FILE)) {
             cluster.read(file).ifPresent(all -> copy.write(file, all));
         }
         certificates.forEach(

@@ -53,7 +53,7 @@ public final class UpRunner {
                     if (Nodes.isExternal(
                             group.provider())) { // the file may correct what was refused
                         new MachineOperations(clusterContext, progress)
-                                .amend(group.provider(), spec(group, names));
+                                .amend(group.provider(), spec(group, names), names);
                     }
                     provision.addAll(names);
                     group.system()

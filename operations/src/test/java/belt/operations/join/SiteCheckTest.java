@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.client.JsonObject;
+import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.operations.api.ManagerPlace;
 import belt.operations.join.SiteCheck.Part;
@@ -97,5 +99,24 @@ class SiteCheckTest {
         assertThat(new SilentManagers("", managers).words())
                 .isEqualTo(
                         "m1 of site a at 203.0.113.1:2377/tcp, m2 of site b at 203.0.113.2:2377/tcp");
+    }
+
+    private static NodeSummary node(String name, JsonObject document) {
+        var standing = name.startsWith("m") ? new NodeSummary.Standing(false, "reachable") : null;
+        return new NodeSummary(
+                name, 1, name, "", "active", "ready", "10.0.0.1", "", standing, document);
+    }
+
+    @Test
+    void refusesNodesThatKnowNothingOfSites() {
+        NodeSummary recent = node("m1", JsonObject.empty().put(1500L, "Description", "BeltMTU"));
+        assertThatCode(() -> SiteCheck.requireNewNodes(List.of(recent))).doesNotThrowAnyException();
+        NodeSummary worker = node("w1", JsonObject.empty());
+        assertThatThrownBy(() -> SiteCheck.requireNewNodes(List.of(recent, worker)))
+                .hasMessageStartingWith("the worker w1 runs");
+        assertThatThrownBy(() ->
+                        SiteCheck.requireNewNodes(
+                                List.of(recent, worker, node("m2", JsonObject.empty()))))
+                .hasMessageStartingWith("the manager m2 runs a beltd that knows nothing of sites");
     }
 }

@@ -246,7 +246,7 @@ final class Create implements Command {
             try (MachineProvider provider =
                     clusterContext.open(type.name(), machineOrder.options(), progress)) {
                 Account account = provider.check();
-                CreationOperations.amend(machineOrder, provider, earlier);
+                creations.amend(machineOrder, provider, earlier);
                 CreatePlan plan = creations.plan(machineOrder, provider);
                 requireRoom(account, plan, type);
                 plan.notes().forEach(call.out()::say);

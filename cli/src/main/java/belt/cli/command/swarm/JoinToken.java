@@ -11,6 +11,9 @@ import belt.client.ClusterClient;
 import belt.client.SwarmTokens;
 import belt.core.Secret;
 import belt.operations.api.Apis;
+import belt.operations.api.ManagerPlace;
+import belt.provider.Site;
+import belt.provider.net.IpAddress;
 
 /// `belt swarm join-token`: for nodes that belt does not log in to. `belt join` needs none of it.
 final class JoinToken implements Command {
@@ -62,6 +65,22 @@ final class JoinToken implements Command {
                                     + " "
                                     + address
                                     + "\n");
+            ManagerPlace.of(call.cluster(), manager.nodes()).stream()
+                    .filter(each ->
+                            each.publicAddress()
+                                    .filter(open -> !open.equals(each.clusterAddress()))
+                                    .isPresent())
+                    .findFirst()
+                    .ifPresent(each ->
+                            call.out()
+                                    .say(
+                                            "from outside of site "
+                                                    + Site.shown(each.site())
+                                                    + ", name "
+                                                    + IpAddress.withPort(
+                                                            each.publicAddress().orElseThrow(),
+                                                            ManagerPlace.PORT)
+                                                    + " instead"));
             return Exit.DONE;
         }
     }

@@ -14,6 +14,7 @@ import belt.provider.Price;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderType;
 import belt.provider.Selection;
+import belt.provider.Site;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -55,6 +56,12 @@ final class LocalProvider implements MachineProvider {
     }
 
     /// One batch: the resources that the machines share are created once for all of them.
+    /// Its machines share this host's private segment, which no other site reaches.
+    @Override
+    public List<Site> sites(CreateRequest request) {
+        return List.of(new Site("", List.of(), false));
+    }
+
     @Override
     public CreatePlan plan(CreateRequest request) {
         String image = LocalRequest.check(request, host);
