@@ -1,7 +1,7 @@
 package belt.provision;
 
 import belt.core.BeltException;
-import belt.provider.net.IpAddress;
+import belt.provider.IpAddress;
 import belt.provision.facts.HostFacts;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package belt.operations.cluster;
 
 import belt.operations.state.ClusterState;
+import belt.provider.IpAddress;
 import belt.provider.Machine;
 import belt.provider.MachineNetwork;
-import belt.provider.net.IpAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

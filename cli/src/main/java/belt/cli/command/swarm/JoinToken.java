@@ -12,8 +12,8 @@ import belt.client.SwarmTokens;
 import belt.core.Secret;
 import belt.operations.api.Apis;
 import belt.operations.api.ManagerPlace;
+import belt.provider.IpAddress;
 import belt.provider.Site;
-import belt.provider.net.IpAddress;
 
 /// `belt swarm join-token`: for nodes that belt does not log in to. `belt join` needs none of it.
 final class JoinToken implements Command {

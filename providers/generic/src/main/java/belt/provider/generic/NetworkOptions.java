@@ -1,9 +1,9 @@
 package belt.provider.generic;
 
+import belt.provider.IpAddress;
 import belt.provider.MachineNetwork;
 import belt.provider.ProviderOptions;
 import belt.provider.Site;
-import belt.provider.net.IpAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

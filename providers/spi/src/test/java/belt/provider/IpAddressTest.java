@@ -1,4 +1,4 @@
-package belt.provider.net;
+package belt.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,6 @@
-package belt.operations.node;
+package belt.operations.cluster;
 
 import belt.core.BeltException;
-import belt.operations.cluster.MachineLabels;
-import belt.operations.cluster.OperateProblem;
 import belt.provider.Machine;
 import belt.provision.NodeSpec;
 import belt.provision.image.HelloImage;
@@ -48,7 +46,7 @@ public final class HelloSource {
     /// Makes it in a cluster's folder.
     ///
     /// @return empty where there is no static busybox
-    static Optional<NodeSpec.ImageArchive> write(Path cluster) {
+    public static Optional<NodeSpec.ImageArchive> write(Path cluster) {
         Optional<Path> busybox = busybox();
         if (busybox.isEmpty()) {
             return Optional.empty();

@@ -1,4 +1,4 @@
-package belt.provider.net;
+package belt.provider;
 
 import java.net.Inet4Address;
 import java.net.InetAddress;
