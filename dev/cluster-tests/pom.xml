@@ -38,7 +38,7 @@
           <excludes>
             <exclude>**/DigitalOceanIT.java</exclude>
             <exclude>**/Ec2IT.java</exclude>
-            <exclude>**/AcrossSitesIT.java</exclude>
+            <exclude>**/QuickstartIT.java</exclude>
           </excludes>
         </configuration>
       </plugin>
