@@ -134,8 +134,8 @@ public record ClusterPool(ClusterContext clusterContext) {
         return used;
     }
 
-    /// One that does not answer is looked at when it joins.
-    private static List<UsedRange> asked(Apis apis, List<Machine> machines)
+    /// What nodes outside of any cluster say of their surroundings. One that does not answer is looked at when it joins.
+    public static List<UsedRange> asked(Apis apis, List<Machine> machines)
             throws InterruptedException {
         var jobs = new ArrayList<Fanout.Job<List<UsedRange>>>();
         for (Machine machine : machines) {

@@ -1,5 +1,6 @@
 package belt.operations.up;
 
+import belt.operations.join.ClusterPool;
 import belt.client.PublishedPort;
 import belt.client.ServiceDraft;
 import belt.operations.Progress;
@@ -34,6 +35,15 @@ public final class ClusterChanges {
 
     private ApiChanges manager() throws InterruptedException {
         return apis.changes(apis.manager().client());
+    }
+
+    /// Repeats the plan's checks of sites and pool, with what own servers have said since they became nodes.
+    void checkServers(ClusterFile file, List<Machine> servers, List<UpStep> steps) throws InterruptedException {
+        CurrentState now = StateReader.currentState(file, false, clusterContext, apis, false);
+        FileSites.check(file, now, now.nodes().isEmpty() ? List.of() : apis.manager().client().nodes(), clusterContext);
+        if (now.nodes().isEmpty()) {
+            PoolCheck.checkNew(file, steps, clusterContext, ClusterPool.asked(apis, servers));
+        }
     }
 
     /// Creates a cluster on a machine; harmless if it leads one already.

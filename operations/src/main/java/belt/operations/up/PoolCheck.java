@@ -24,8 +24,15 @@ final class PoolCheck {
     /// @throws BeltException.Conflict if the pool is in use
     static void checkNew(ClusterFile file, List<UpStep> steps, ClusterContext clusterContext)
             throws InterruptedException {
+        checkNew(file, steps, clusterContext, List.of());
+    }
+
+    /// @param seen what nodes have said of their surroundings
+    static void checkNew(ClusterFile file, List<UpStep> steps, ClusterContext clusterContext, List<UsedRange> seen)
+            throws InterruptedException {
         if (!file.pool().ranges().isEmpty()) {
             var used = new ArrayList<>(UsedRange.of(PlannedSites.of(steps, clusterContext)));
+            used.addAll(seen);
             used.addAll(
                     new ClusterPool(clusterContext)
                             .addresses(clusterContext.cluster().inventory().machines()));

@@ -1,5 +1,7 @@
 package belt.operations.up;
 
+import belt.operations.cluster.Nodes;
+import java.util.stream.Collectors;
 import belt.core.BeltException;
 import belt.core.yaml.YamlProblem;
 import belt.operations.file.ClusterFile;
@@ -33,12 +35,7 @@ public final class UpPlanner {
                 refuseRebuild(group, size, currentState.machines().get(name));
             }
         }
-        for (ClusterFile.Machines group : MachineGroups.merged(file.machines())) {
-            machines(group, currentState, steps);
-        }
-        for (ClusterFile.Machines group : MachineGroups.merged(file.machines())) {
-            provision(group, currentState, steps);
-        }
+        steps.addAll(nodes(file, currentState));
         if (isOutOfSight(file, currentState)) {
             return List.copyOf(steps);
         }
@@ -52,6 +49,31 @@ public final class UpPlanner {
         services(file, currentState, steps);
         removals(file, currentState, steps);
         return List.copyOf(steps);
+    }
+
+    /// What is wrong with an own server shows only once belt has logged in, so new ones come before all that costs money.
+    private static List<UpStep> nodes(ClusterFile file, CurrentState currentState) {
+        List<ClusterFile.Machines> groups = MachineGroups.merged(file.machines());
+        Map<Boolean, List<ClusterFile.Machines>> byOwn =
+                groups.stream().collect(Collectors.partitioningBy(group -> Nodes.isExternal(group.provider())));
+        List<ClusterFile.Machines> own = byOwn.getOrDefault(true, List.of());
+        List<String> servers =
+                own.stream().flatMap(group -> group.names().stream()).filter(name -> isFresh(name, currentState)).toList();
+        List<UpStep> others = nodes(byOwn.getOrDefault(false, List.of()), currentState);
+        if (servers.isEmpty() || others.stream().noneMatch(UpStep.MakeMachines.class::isInstance)) {
+            return nodes(groups, currentState);
+        }
+        var steps = new ArrayList<>(nodes(own, currentState));
+        steps.add(new UpStep.CheckServers(file, servers));
+        steps.addAll(others);
+        return steps;
+    }
+
+    private static List<UpStep> nodes(List<ClusterFile.Machines> groups, CurrentState currentState) {
+        var steps = new ArrayList<UpStep>();
+        groups.forEach(group -> machines(group, currentState, steps));
+        groups.forEach(group -> provision(group, currentState, steps));
+        return steps;
     }
 
     /// Whether there may be a cluster that cannot be queried, since the machines of its managers are stopped or do not

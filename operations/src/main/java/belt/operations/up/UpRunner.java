@@ -61,6 +61,10 @@ public final class UpRunner {
                 }
                 case UpStep.Repair(var names) -> provision.addAll(names);
                 case UpStep.LoadImage(_, var names) -> provision.addAll(names);
+                case UpStep.CheckServers(var file, var names) -> {
+                    provision(provision);
+                    changes.checkServers(file, machines(names), steps);
+                }
                 default -> {
                     provision(provision); // all groups' machines at once
                     run(step);
@@ -103,7 +107,7 @@ public final class UpRunner {
                         new RollingNodeUpdate(clusterContext, progress).run(machines(names)),
                         "were not updated");
             }
-            case UpStep.Provision _, UpStep.Repair _, UpStep.LoadImage _ ->
+            case UpStep.Provision _, UpStep.Repair _, UpStep.LoadImage _, UpStep.CheckServers _ ->
                     throw new IllegalStateException("provisioning is gathered");
             case UpStep.InitCluster(var cluster, var node, var pool) -> {
                 changes.init(machine(node), pool);

@@ -44,6 +44,14 @@ public sealed interface UpStep {
         }
     }
 
+    /// Compares what own servers have said of their networks with the rest of the file.
+    record CheckServers(ClusterFile file, List<String> names) implements UpStep {
+        @Override
+        public String line() {
+            return "~ node     " + String.join(", ", names) + "  check addresses and site before other machines are made";
+        }
+    }
+
     /// Repairs nodes whose engine or beltd does not answer.
     record Repair(List<String> names) implements UpStep {
         @Override

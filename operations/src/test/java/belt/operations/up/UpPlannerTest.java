@@ -311,6 +311,26 @@ class UpPlannerTest {
     }
 
     @Test
+    void looksAtOwnServersBeforeItPaysForMachines() {
+        ClusterFile file =
+                file(
+                        """
+                        cluster: c
+                        machines:
+                          - {name: m, role: manager, provider: aws}
+                          - {name: home, provider: generic, options: {address: 192.0.2.7}}
+                        """);
+
+        assertThat(lines(UpPlanner.plan(file, CurrentState.NOTHING)))
+                .startsWith(
+                        "+ machine  home  generic 1gb",
+                        "+ node     home  engine, beltd",
+                        "~ node     home  check addresses and site before other machines are made",
+                        "+ machine  m  aws 1gb",
+                        "+ node     m  engine, beltd");
+    }
+
+    @Test
     void asksOnceForMachinesThatAreAlike() {
         ClusterFile file =
                 file(
