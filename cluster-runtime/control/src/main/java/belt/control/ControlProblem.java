@@ -72,6 +72,7 @@ public enum ControlProblem implements ProblemCode {
             "Choose another subnet, or leave it out: the cluster then takes a free one"),
     MANAGER_TOO_OLD(
             "control.manager-too-old", "Upgrade beltd on the manager that the message names"),
+    MANAGER_UNREACHABLE("control.manager-unreachable", "Promote a node that has a public address"),
     LOG_NOT_ENCRYPTED(
             "control.log-not-encrypted",
             "Continue the cluster from a backup: belt cluster backup, then belt cluster restore"),

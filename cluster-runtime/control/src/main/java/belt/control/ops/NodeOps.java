@@ -1,5 +1,6 @@
 package belt.control.ops;
 
+import belt.model.NodeDescription;
 import belt.control.roles.RaftMembership;
 import belt.control.roles.Roles;
 import belt.model.Cluster;
@@ -63,9 +64,20 @@ public final class NodeOps {
             if (old.isPresent()) {
                 throw SwarmTexts.noPromotion(old.get());
             }
+            requireReachable(node.description());
         }
         if (commit.of(new Action.SetNodeSpec(id, spec, version)) instanceof TxResult.Conflict) {
             throw SwarmTexts.outOfSequence();
+        }
+    }
+
+    private void requireReachable(NodeDescription node) {
+        boolean otherSites =
+                store.read(view -> view.nodes().stream()
+                        .map(Node::description)
+                        .anyMatch(other -> !other.beltVersion().isEmpty() && !other.site().equals(node.site())));
+        if (otherSites && node.publicAddress().isEmpty()) {
+            throw SwarmTexts.noPublicAddress(node.hostname());
         }
     }
 

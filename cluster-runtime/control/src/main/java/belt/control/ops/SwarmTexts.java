@@ -290,6 +290,13 @@ final class SwarmTexts {
                 "rpc error: code = FailedPrecondition desc = " + why);
     }
 
+    static BeltException noPublicAddress(String node) {
+        return new BeltException.InvalidInput(
+                ControlProblem.MANAGER_UNREACHABLE,
+                "rpc error: code = FailedPrecondition desc = node " + node
+                        + " cannot become a manager: it has no public address, so the cluster's other sites cannot reach it");
+    }
+
     static BeltException noCluster() {
         return new BeltException.Unreachable(
                 ControlProblem.NO_CLUSTER,

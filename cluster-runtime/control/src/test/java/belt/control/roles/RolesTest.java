@@ -3,6 +3,7 @@ package belt.control.roles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.model.Location;
 import belt.api.Message;
 import belt.control.ControlProblem;
 import belt.control.FakeCluster;
@@ -53,6 +54,21 @@ class RolesTest {
     private static NodeSpec manager(Node node) {
         NodeSpec spec = node.spec();
         return new NodeSpec(spec.name(), spec.labels(), Role.MANAGER, spec.availability());
+    }
+
+    @Test
+    void aNodeThatOtherSitesCannotReachBecomesNoManager() {
+        Node home = cluster.join(Specs.node("home"));
+        Node made = Specs.node("cloud");
+        Node cloud = cluster.join(made.withDescription(made.description().withLink(new Location("aws/eu-west-1", "198.51.100.7"), 1500)));
+        var nodes = new NodeOps(cluster.store, cluster.log, group, cluster.clock);
+
+        assertThatThrownBy(() -> nodes.update(home.id(), home.meta().version(), manager(home)))
+                .hasMessageContaining("node home cannot become a manager: it has no public address");
+
+        nodes.update(cloud.id(), cloud.meta().version(), manager(cloud));
+        Node promoted = cluster.store.read(view -> view.node(cloud.id())).orElseThrow();
+        assertThat(promoted.spec().role()).isEqualTo(Role.MANAGER);
     }
 
     @Test
