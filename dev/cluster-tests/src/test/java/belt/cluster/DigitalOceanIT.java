@@ -23,6 +23,7 @@ class DigitalOceanIT extends CloudClusterContract {
     @Override
     void grow() {
         ok("create", "-y", "--accept-risk", "cost", "1gb", "joiner1", "--join", "worker");
+        assertThat(belt("doctor").out()).contains("fix: belt machine provision joiner1");
         ok("machine", "provision", "joiner1"); // the certificate of its API, which the doctor asks
         String belt = Operator.CLONE.resolve("belt").toString();
         shell(

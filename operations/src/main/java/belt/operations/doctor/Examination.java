@@ -1,5 +1,8 @@
 package belt.operations.doctor;
 
+import belt.provider.MachineState;
+import java.nio.file.Files;
+import java.util.Objects;
 import belt.client.ClusterClient;
 import belt.client.NetworkFacts;
 import belt.client.NodeInfo;
@@ -197,10 +200,11 @@ public final class Examination {
         int parallel = clusterContext.invocation().limits().parallel();
         List<Outcome<Known>> outcomes = new Fanout(parallel).run(jobs);
         Map<String, List<Finding>> full = fullDisksOfEnded(machines, outcomes);
+        Map<String, Machine> byName = machines.stream().collect(Collectors.toMap(Machine::name, Function.identity(), (first, _) -> first));
         for (Outcome<Known> outcome : outcomes) {
             switch (outcome) {
                 case Outcome.Failed<Known>(var node, var problem) ->
-                        unexamined.addAll(full.getOrDefault(node, List.of(silent(node, problem))));
+                        unexamined.addAll(full.getOrDefault(node, List.of(silent(Objects.requireNonNull(byName.get(node)), problem))));
                 case Outcome.Done<Known>(var node, var known) -> {
                     String state = known.info().state();
                     List<Finding> disks = NodeCauses.fullDisks(node, known.facts().disks());
@@ -300,6 +304,22 @@ public final class Examination {
         NetworkFacts facts = client.networkFacts();
         Instant middle = asked.plus(Duration.between(asked, clock.instant()).dividedBy(2));
         return new Known(0, machine, info, facts, Duration.between(middle, facts.time()));
+    }
+
+    /// The cluster's records may know why a machine does not answer.
+    private Finding silent(Machine machine, BeltException problem) {
+        String node = machine.name();
+        if (machine.state() == MachineState.STOPPED) {
+            return new Finding(Cause.NODE_SILENT, List.of(node), List.of(node + " is stopped"), "belt start NODE");
+        }
+        var certificate = clusterContext.cluster().serverCertificate(node);
+        if (problem instanceof BeltException.Unreachable
+                && Files.isDirectory(certificate.getParent())
+                && !Files.exists(certificate)) {
+            String why = node + " has no certificate for its API: it joined by itself, or is no node yet";
+            return new Finding(Cause.NODE_SILENT, List.of(node), List.of(why), "belt machine provision NODE");
+        }
+        return silent(node, problem);
     }
 
     private static Finding silent(String node, BeltException problem) {
