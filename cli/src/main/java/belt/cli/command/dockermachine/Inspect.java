@@ -11,7 +11,6 @@ import belt.operations.api.Endpoint;
 import belt.operations.cluster.ClusterSites;
 import belt.operations.state.ClusterState;
 import belt.provider.Machine;
-import belt.provider.MachineNetwork;
 import belt.provider.Site;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,10 +79,10 @@ final class Inspect implements Command {
         own.put("CPUs", machine.cpus());
         own.put("CreatedAt", machine.createdAt().toString());
         own.put("Labels", machine.labels());
-        MachineNetwork network = ClusterSites.of(cluster).network(machine);
-        own.put("Site", Site.shown(network.site()));
-        own.put("ClusterAddress", network.clusterAddress());
-        own.put("PublicAddress", network.publicAddress());
+        ClusterSites sites = ClusterSites.of(cluster);
+        own.put("Site", Site.shown(sites.network(machine).site()));
+        own.put("ClusterAddress", sites.clusterAddress(machine).orElse(""));
+        own.put("PublicAddress", sites.publicAddress(machine).orElse(""));
         record.put("Belt", own);
         return record;
     }

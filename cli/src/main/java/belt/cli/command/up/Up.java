@@ -92,6 +92,11 @@ final class Up implements Command {
         }
     }
 
+    private static String noCost(ClusterFile file) {
+        boolean local = file.machines().stream().allMatch(group -> group.provider().equals(Workspace.DEFAULT_DRIVER));
+        return local ? "no cost (your own machine)" : "no new machine to pay for";
+    }
+
     /// Computes what a run would do. Writes nothing, not even for a new cluster.
     private static Comparison compared(
             Call call, ClusterFile file, ComposePart compose, boolean fresh)
@@ -204,9 +209,7 @@ final class Up implements Command {
                                     + file.name()
                                     + (fresh ? " (new)" : "")
                                     + ", "
-                                    + (cost.isNothing()
-                                            ? "no cost (your own machine)"
-                                            : cost.line()));
+                                    + (cost.isNothing() ? noCost(file) : cost.line()));
             List<HostRequirements> missing = missing(needs, compose, plan.steps());
             packages(missing).forEach(call.out()::say);
             plan.lines().forEach(call.out()::say);
