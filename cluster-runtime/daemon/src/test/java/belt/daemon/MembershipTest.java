@@ -103,10 +103,11 @@ class MembershipTest {
     @TempDir private Path folder;
 
     private final List<ClusterNode> running = new ArrayList<>();
+    private final List<String> withoutNetworks = new CopyOnWriteArrayList<>();
     private final List<BeltException> fatal = new CopyOnWriteArrayList<>();
 
     /// A host that runs nothing.
-    private record IdleHost(String hostname, TlsFacts tls) implements NodeRuntime {
+    private record IdleHost(String hostname, TlsFacts tls, List<String> withoutNetworks) implements NodeRuntime {
         @Override
         public NodeDescription description() {
             return new NodeDescription(
@@ -142,7 +143,9 @@ class MembershipTest {
         }
 
         @Override
-        public void leaveNetworks() {}
+        public void leaveNetworks() {
+ withoutNetworks.add(hostname);
+}
 
         @Override
         public Consumer<Message.IngressTable> forwarder() {
@@ -173,7 +176,7 @@ class MembershipTest {
                 new ClusterNode(
                         OwnAddresses.of(config),
                         identity,
-                        new IdleHost(config.hostname(), new TlsFacts(identity)),
+                        new IdleHost(config.hostname(), new TlsFacts(identity), withoutNetworks),
                         fatal::add,
                         InstantSource.system());
         running.add(node);
@@ -432,6 +435,7 @@ class MembershipTest {
         eventually("two is in no cluster", () -> two.identity().find().isEmpty());
         eventually("two says why", () -> two.state().kind() == LocalState.Kind.ERROR);
         assertThat(two.worker()).isEmpty();
+        assertThat(withoutNetworks).containsExactly("two");
     }
 
     @Test

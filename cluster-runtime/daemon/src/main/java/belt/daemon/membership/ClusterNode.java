@@ -457,10 +457,7 @@ public final class ClusterNode implements AutoCloseable {
     public void leave() throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            WorkerRole leaving = worker().orElse(null);
-            if (leaving != null) {
-                leaving.leave(manager().isPresent(), LEAVING);
-            }
+            endWork(manager().isPresent());
             JoinOrder.remove(addresses.config());
             if (folder.managerKeys().unlockKey() == null) { // a locked key is not left readable
                 identity.find().ifPresent(folder::retire);
@@ -469,6 +466,16 @@ public final class ClusterNode implements AutoCloseable {
             LOG.info("node left the cluster");
         } finally {
             lock.unlock();
+        }
+    }
+
+    /// Ends the node's tasks, and takes the cluster's networks out of its kernel.
+    private void endWork(boolean asManager) throws InterruptedException {
+        WorkerRole leaving = worker().orElse(null);
+        if (leaving != null) {
+            leaving.leave(asManager, LEAVING);
+        } else {
+            runtime.leaveNetworks();
         }
     }
 
@@ -593,6 +600,12 @@ public final class ClusterNode implements AutoCloseable {
     /// The node was removed from the cluster.
     public void removed(String text) {
         aside(() -> {
+            state = LocalState.error(text); // at once: tasks take their time to end
+            try {
+                endWork(false);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
             forget();
             state = LocalState.error(text);
         });
