@@ -31,7 +31,7 @@ final class Internet {
         Namespace namespace = Namespace.create("internet");
         namespace.ip(
                 """
-                link add %1$s up type bridge
+                link add %1$s address 02:00:00:00:00:01 up type bridge
                 addr add %2$s/24 dev %1$s
                 route add 203.0.113.0/24 dev %1$s
                 """
@@ -48,7 +48,7 @@ final class Internet {
         String bridge = vpcs.get(name);
         if (bridge == null) {
             bridge = "vpc" + (vpcs.size() + 1);
-            namespace.ip("link add %s up mtu %d type bridge".formatted(bridge, JUMBO));
+            namespace.ip("link add %s address 02:00:00:00:00:01 up mtu %d type bridge".formatted(bridge, JUMBO));
             vpcs.put(name, bridge);
         }
         return bridge;
