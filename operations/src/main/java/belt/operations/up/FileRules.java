@@ -62,6 +62,7 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
         var kept = new KeptRules(clusterContext);
         List<String> without =
                 providers().stream()
+                        .filter(this::hasMachines)
                         .filter(each -> kept.recorded(each, Purpose.SITES).isEmpty())
                         .toList();
         if (without.isEmpty() || steps.stream().noneMatch(UpStep.Join.class::isInstance)) {
@@ -75,6 +76,11 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
         return names.size() > 1
                 ? without.stream().<UpStep>map(UpStep.OpenToSites::new).toList()
                 : List.of();
+    }
+
+    private boolean hasMachines(String provider) {
+        return file.machines().stream().anyMatch(group -> group.provider().equals(provider))
+                || clusterContext.cluster().inventory().machines().stream().anyMatch(each -> each.provider().equals(provider));
     }
 
     /// Opens the ports that the cluster has chosen, once the services exist.

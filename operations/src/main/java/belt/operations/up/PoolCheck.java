@@ -1,5 +1,6 @@
 package belt.operations.up;
 
+import belt.operations.api.SwarmProblem;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
@@ -15,7 +16,7 @@ import java.util.List;
 /// Finds what stands against a file's address pool, as far as that is known before machines are made.
 final class PoolCheck {
     /// The file is what has to change; the problem's detail names a pool that is free.
-    static final String REMEDY = "belt up FILE --plan";
+    static final String REMEDY = "belt help " + SwarmProblem.POOL_IN_USE.id();
 
     private PoolCheck() {}
 

@@ -53,7 +53,7 @@ public final class UpPlanner {
 
     /// What is wrong with an own server shows only once belt has logged in, so new ones come before all that costs money.
     private static List<UpStep> nodes(ClusterFile file, CurrentState currentState) {
-        List<ClusterFile.Machines> groups = MachineGroups.merged(file.machines());
+        List<ClusterFile.Machines> groups = List.copyOf(MachineGroups.merged(file.machines()));
         Map<Boolean, List<ClusterFile.Machines>> byOwn =
                 groups.stream().collect(Collectors.partitioningBy(group -> Nodes.isExternal(group.provider())));
         List<ClusterFile.Machines> own = byOwn.getOrDefault(true, List.of());
