@@ -107,7 +107,8 @@ class MembershipTest {
     private final List<BeltException> fatal = new CopyOnWriteArrayList<>();
 
     /// A host that runs nothing.
-    private record IdleHost(String hostname, TlsFacts tls, List<String> withoutNetworks) implements NodeRuntime {
+    private record IdleHost(String hostname, TlsFacts tls, List<String> withoutNetworks)
+            implements NodeRuntime {
         @Override
         public NodeDescription description() {
             return new NodeDescription(
@@ -144,8 +145,8 @@ class MembershipTest {
 
         @Override
         public void leaveNetworks() {
- withoutNetworks.add(hostname);
-}
+            withoutNetworks.add(hostname);
+        }
 
         @Override
         public Consumer<Message.IngressTable> forwarder() {

@@ -3,6 +3,7 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.cloud.Capture;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -21,9 +22,9 @@ class DigitalOceanIT extends CloudClusterContract {
 
     /// There is no registry: the image `hello` is copied.
     @Override
-    void grow() {
+    void grow() throws IOException, InterruptedException {
         ok("create", "-y", "--accept-risk", "cost", "1gb", "joiner1", "--join", "worker");
-        assertThat(belt("doctor").out()).contains("fix: belt machine provision joiner1");
+        assertThat(operator.belt("doctor").out()).contains("fix: belt machine provision joiner1");
         ok("machine", "provision", "joiner1"); // the certificate of its API, which the doctor asks
         String belt = Operator.CLONE.resolve("belt").toString();
         shell(

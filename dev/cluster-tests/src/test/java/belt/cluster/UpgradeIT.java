@@ -148,8 +148,9 @@ class UpgradeIT {
                 ip route add %1$s
                 curl -s -m 3 -o /dev/null -w '%%{http_code}' http://%2$s/ || true
                 ip route del %1$s
-                """;
-        return operator.run(List.of("sh", "-c", script.formatted(route, task))).succeeds().out();
+                """
+                        .formatted(route, task);
+        return operator.run(List.of("sh", "-c", script)).succeeds().out();
     }
 
     private List<String> versions() throws IOException, InterruptedException {

@@ -1,8 +1,5 @@
 package belt.operations.doctor;
 
-import belt.provider.MachineState;
-import java.nio.file.Files;
-import java.util.Objects;
 import belt.client.ClusterClient;
 import belt.client.NetworkFacts;
 import belt.client.NodeInfo;
@@ -21,7 +18,9 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.ssh.ClusterSsh;
 import belt.provider.Capability;
 import belt.provider.Machine;
+import belt.provider.MachineState;
 import belt.provision.ssh.SshClient;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -31,6 +30,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
@@ -200,11 +200,21 @@ public final class Examination {
         int parallel = clusterContext.invocation().limits().parallel();
         List<Outcome<Known>> outcomes = new Fanout(parallel).run(jobs);
         Map<String, List<Finding>> full = fullDisksOfEnded(machines, outcomes);
-        Map<String, Machine> byName = machines.stream().collect(Collectors.toMap(Machine::name, Function.identity(), (first, _) -> first));
+        Map<String, Machine> byName =
+                machines.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        Machine::name, Function.identity(), (first, _) -> first));
         for (Outcome<Known> outcome : outcomes) {
             switch (outcome) {
                 case Outcome.Failed<Known>(var node, var problem) ->
-                        unexamined.addAll(full.getOrDefault(node, List.of(silent(Objects.requireNonNull(byName.get(node)), problem))));
+                        unexamined.addAll(
+                                full.getOrDefault(
+                                        node,
+                                        List.of(
+                                                silent(
+                                                        Objects.requireNonNull(byName.get(node)),
+                                                        problem))));
                 case Outcome.Done<Known>(var node, var known) -> {
                     String state = known.info().state();
                     List<Finding> disks = NodeCauses.fullDisks(node, known.facts().disks());
@@ -310,14 +320,21 @@ public final class Examination {
     private Finding silent(Machine machine, BeltException problem) {
         String node = machine.name();
         if (machine.state() == MachineState.STOPPED) {
-            return new Finding(Cause.NODE_SILENT, List.of(node), List.of(node + " is stopped"), "belt start NODE");
+            return new Finding(
+                    Cause.NODE_SILENT,
+                    List.of(node),
+                    List.of(node + " is stopped"),
+                    "belt start NODE");
         }
         var certificate = clusterContext.cluster().serverCertificate(node);
         if (problem instanceof BeltException.Unreachable
-                && Files.isDirectory(certificate.getParent())
+                && Files.isDirectory(certificate.resolveSibling("."))
                 && !Files.exists(certificate)) {
-            String why = node + " has no certificate for its API: it joined by itself, or is no node yet";
-            return new Finding(Cause.NODE_SILENT, List.of(node), List.of(why), "belt machine provision NODE");
+            String why =
+                    node
+                            + " has no certificate for its API: it joined by itself, or is no node yet";
+            return new Finding(
+                    Cause.NODE_SILENT, List.of(node), List.of(why), "belt machine provision NODE");
         }
         return silent(node, problem);
     }

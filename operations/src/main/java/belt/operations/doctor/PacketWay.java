@@ -262,13 +262,23 @@ record PacketWay(
                                                 + each.state()));
         return Hop.of(
                 from + " → " + node,
-                "VXLAN " + network.vni() + " to " + address + ":" + network.port() + "/udp" + (crossesSites(from, node) ? ", in WireGuard between sites" : ""),
+                "VXLAN "
+                        + network.vni()
+                        + " to "
+                        + address
+                        + ":"
+                        + network.port()
+                        + "/udp"
+                        + (crossesSites(from, node) ? ", in WireGuard between sites" : ""),
                 entries.or(() -> path(from, node, network.port() == WIREGUARD_PORT)));
     }
 
     private boolean crossesSites(String from, String to) {
         return diagnosis.paths().stream()
-                .anyMatch(each -> each.crossesSites() && each.from().name().equals(from) && each.to().name().equals(to));
+                .anyMatch(each ->
+                        each.crossesSites()
+                                && each.from().name().equals(from)
+                                && each.to().name().equals(to));
     }
 
     /// What makes a path fail in either direction, since answers return on it.

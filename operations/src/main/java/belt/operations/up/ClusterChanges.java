@@ -1,6 +1,5 @@
 package belt.operations.up;
 
-import belt.operations.join.ClusterPool;
 import belt.client.PublishedPort;
 import belt.client.ServiceDraft;
 import belt.operations.Progress;
@@ -9,6 +8,7 @@ import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.PoolRequest;
 import belt.operations.file.ClusterFile;
+import belt.operations.join.ClusterPool;
 import belt.operations.join.Joiner;
 import belt.operations.join.NodeChanges;
 import belt.operations.machine.OutcomeSummary;
@@ -38,9 +38,14 @@ public final class ClusterChanges {
     }
 
     /// Repeats the plan's checks of sites and pool, with what own servers have said since they became nodes.
-    void checkServers(ClusterFile file, List<Machine> servers, List<UpStep> steps) throws InterruptedException {
+    void checkServers(ClusterFile file, List<Machine> servers, List<UpStep> steps)
+            throws InterruptedException {
         CurrentState now = StateReader.currentState(file, false, clusterContext, apis, false);
-        FileSites.check(file, now, now.nodes().isEmpty() ? List.of() : apis.manager().client().nodes(), clusterContext);
+        FileSites.check(
+                file,
+                now,
+                now.nodes().isEmpty() ? List.of() : apis.manager().client().nodes(),
+                clusterContext);
         if (now.nodes().isEmpty()) {
             PoolCheck.checkNew(file, steps, clusterContext, ClusterPool.asked(apis, servers));
         }

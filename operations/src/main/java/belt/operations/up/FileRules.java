@@ -80,7 +80,8 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
 
     private boolean hasMachines(String provider) {
         return file.machines().stream().anyMatch(group -> group.provider().equals(provider))
-                || clusterContext.cluster().inventory().machines().stream().anyMatch(each -> each.provider().equals(provider));
+                || clusterContext.cluster().inventory().machines().stream()
+                        .anyMatch(each -> each.provider().equals(provider));
     }
 
     /// Opens the ports that the cluster has chosen, once the services exist.

@@ -1,9 +1,9 @@
 package belt.operations.up;
 
-import belt.operations.api.SwarmProblem;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
+import belt.operations.api.SwarmProblem;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.PoolRequest;
 import belt.operations.file.ClusterFile;
@@ -29,7 +29,11 @@ final class PoolCheck {
     }
 
     /// @param seen what nodes have said of their surroundings
-    static void checkNew(ClusterFile file, List<UpStep> steps, ClusterContext clusterContext, List<UsedRange> seen)
+    static void checkNew(
+            ClusterFile file,
+            List<UpStep> steps,
+            ClusterContext clusterContext,
+            List<UsedRange> seen)
             throws InterruptedException {
         if (!file.pool().ranges().isEmpty()) {
             var used = new ArrayList<>(UsedRange.of(PlannedSites.of(steps, clusterContext)));

@@ -1,9 +1,8 @@
 package belt.operations.up;
 
-import belt.operations.cluster.Nodes;
-import java.util.stream.Collectors;
 import belt.core.BeltException;
 import belt.core.yaml.YamlProblem;
+import belt.operations.cluster.Nodes;
 import belt.operations.file.ClusterFile;
 import belt.provider.Machine;
 import belt.provider.MachineState;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Compares a file with the current state. Changes nothing.
@@ -55,10 +55,16 @@ public final class UpPlanner {
     private static List<UpStep> nodes(ClusterFile file, CurrentState currentState) {
         List<ClusterFile.Machines> groups = List.copyOf(MachineGroups.merged(file.machines()));
         Map<Boolean, List<ClusterFile.Machines>> byOwn =
-                groups.stream().collect(Collectors.partitioningBy(group -> Nodes.isExternal(group.provider())));
+                groups.stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        group -> Nodes.isExternal(group.provider())));
         List<ClusterFile.Machines> own = byOwn.getOrDefault(true, List.of());
         List<String> servers =
-                own.stream().flatMap(group -> group.names().stream()).filter(name -> isFresh(name, currentState)).toList();
+                own.stream()
+                        .flatMap(group -> group.names().stream())
+                        .filter(name -> isFresh(name, currentState))
+                        .toList();
         List<UpStep> others = nodes(byOwn.getOrDefault(false, List.of()), currentState);
         if (servers.isEmpty() || others.stream().noneMatch(UpStep.MakeMachines.class::isInstance)) {
             return nodes(groups, currentState);
@@ -69,7 +75,8 @@ public final class UpPlanner {
         return steps;
     }
 
-    private static List<UpStep> nodes(List<ClusterFile.Machines> groups, CurrentState currentState) {
+    private static List<UpStep> nodes(
+            List<ClusterFile.Machines> groups, CurrentState currentState) {
         var steps = new ArrayList<UpStep>();
         groups.forEach(group -> machines(group, currentState, steps));
         groups.forEach(group -> provision(group, currentState, steps));

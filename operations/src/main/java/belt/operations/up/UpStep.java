@@ -48,7 +48,9 @@ public sealed interface UpStep {
     record CheckServers(ClusterFile file, List<String> names) implements UpStep {
         @Override
         public String line() {
-            return "~ node     " + String.join(", ", names) + "  check addresses and site before other machines are made";
+            return "~ node     "
+                    + String.join(", ", names)
+                    + "  check addresses and site before other machines are made";
         }
     }
 

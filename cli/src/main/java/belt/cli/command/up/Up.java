@@ -93,7 +93,9 @@ final class Up implements Command {
     }
 
     private static String noCost(ClusterFile file) {
-        boolean local = file.machines().stream().allMatch(group -> group.provider().equals(Workspace.DEFAULT_DRIVER));
+        boolean local =
+                file.machines().stream()
+                        .allMatch(group -> group.provider().equals(Workspace.DEFAULT_DRIVER));
         return local ? "no cost (your own machine)" : "no new machine to pay for";
     }
 

@@ -1,12 +1,12 @@
 package belt.control.ops;
 
-import belt.model.NodeDescription;
 import belt.control.roles.RaftMembership;
 import belt.control.roles.Roles;
 import belt.model.Cluster;
 import belt.model.JoinTicket;
 import belt.model.Membership;
 import belt.model.Node;
+import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.NodeState;
@@ -73,9 +73,12 @@ public final class NodeOps {
 
     private void requireReachable(NodeDescription node) {
         boolean otherSites =
-                store.read(view -> view.nodes().stream()
-                        .map(Node::description)
-                        .anyMatch(other -> !other.beltVersion().isEmpty() && !other.site().equals(node.site())));
+                store.read(view ->
+                        view.nodes().stream()
+                                .map(Node::description)
+                                .anyMatch(other ->
+                                        !other.beltVersion().isEmpty()
+                                                && !other.site().equals(node.site())));
         if (otherSites && node.publicAddress().isEmpty()) {
             throw SwarmTexts.noPublicAddress(node.hostname());
         }

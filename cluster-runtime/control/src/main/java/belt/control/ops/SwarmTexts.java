@@ -293,7 +293,8 @@ final class SwarmTexts {
     static BeltException noPublicAddress(String node) {
         return new BeltException.InvalidInput(
                 ControlProblem.MANAGER_UNREACHABLE,
-                "rpc error: code = FailedPrecondition desc = node " + node
+                "rpc error: code = FailedPrecondition desc = node "
+                        + node
                         + " cannot become a manager: it has no public address, so the cluster's other sites cannot reach it");
     }
 

@@ -3,7 +3,6 @@ package belt.control.roles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.model.Location;
 import belt.api.Message;
 import belt.control.ControlProblem;
 import belt.control.FakeCluster;
@@ -11,6 +10,7 @@ import belt.control.Specs;
 import belt.control.ops.NodeOps;
 import belt.core.Bytes;
 import belt.model.FileKind;
+import belt.model.Location;
 import belt.model.Meta;
 import belt.model.Node;
 import belt.model.NodeId;
@@ -60,11 +60,18 @@ class RolesTest {
     void aNodeThatOtherSitesCannotReachBecomesNoManager() {
         Node home = cluster.join(Specs.node("home"));
         Node made = Specs.node("cloud");
-        Node cloud = cluster.join(made.withDescription(made.description().withLink(new Location("aws/eu-west-1", "198.51.100.7"), 1500)));
+        Node cloud =
+                cluster.join(
+                        made.withDescription(
+                                made.description()
+                                        .withLink(
+                                                new Location("aws/eu-west-1", "198.51.100.7"),
+                                                1500)));
         var nodes = new NodeOps(cluster.store, cluster.log, group, cluster.clock);
 
         assertThatThrownBy(() -> nodes.update(home.id(), home.meta().version(), manager(home)))
-                .hasMessageContaining("node home cannot become a manager: it has no public address");
+                .hasMessageContaining(
+                        "node home cannot become a manager: it has no public address");
 
         nodes.update(cloud.id(), cloud.meta().version(), manager(cloud));
         Node promoted = cluster.store.read(view -> view.node(cloud.id())).orElseThrow();

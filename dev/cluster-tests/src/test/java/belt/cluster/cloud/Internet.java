@@ -48,7 +48,9 @@ final class Internet {
         String bridge = vpcs.get(name);
         if (bridge == null) {
             bridge = "vpc" + (vpcs.size() + 1);
-            namespace.ip("link add %s address 02:00:00:00:00:01 up mtu %d type bridge".formatted(bridge, JUMBO));
+            namespace.ip(
+                    "link add %s address 02:00:00:00:00:01 up mtu %d type bridge"
+                            .formatted(bridge, JUMBO));
             vpcs.put(name, bridge);
         }
         return bridge;
