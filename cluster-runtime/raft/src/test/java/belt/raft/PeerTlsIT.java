@@ -21,8 +21,10 @@ import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Managers speak TLS to each other, and only managers of this cluster are admitted.
+@Isolated("the manager that started last resolves addresses for the whole process")
 class PeerTlsIT {
     private final ClusterId cluster = new ClusterId(RandomId.next());
     private final ClusterCa ca = ClusterCa.create(InstantSource.system());
