@@ -150,7 +150,7 @@ class UpgradeIT {
                 ip route del %1$s
                 """
                         .formatted(route, task);
-        return operator.run(List.of("sh", "-c", script)).succeeds().out();
+        return operator.run(List.of("sh", "-c", script)).succeeds().out().strip();
     }
 
     private List<String> versions() throws IOException, InterruptedException {
