@@ -9,25 +9,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Which nodes a command selects, and what it reports of those that failed.
 class NodeCommandsTest {
-    @TempDir private Path folder;
-    private PlanWorld world;
+    @TempDir private static Path folder;
+    private static PlanWorld world;
     private BeltRun run;
 
-    @BeforeEach
-    void begin() throws IOException, GeneralSecurityException {
+    @BeforeAll
+    static void begin() throws IOException, GeneralSecurityException {
         world = PlanWorld.in(Files.createDirectory(folder.resolve("world")));
+    }
+
+    @BeforeEach
+    void reset() throws IOException {
+        world.reset();
         run = world.run();
     }
 
-    @AfterEach
-    void end() {
+    @AfterAll
+    static void end() {
         world.close();
     }
 

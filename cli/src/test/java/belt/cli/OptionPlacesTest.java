@@ -9,11 +9,13 @@ import belt.cli.command.Spec;
 import belt.cli.command.Values;
 import belt.cli.parse.CommandLineParser;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -25,21 +27,48 @@ class OptionPlacesTest {
     /// An option as it is written, and what is read of it.
     private record Written(Opt<?> option, List<String> words, List<String> read) {}
 
+    @Tag("full")
     @TestFactory
     Stream<DynamicTest> everyOptionOfEveryCommandStandsAnywhere() {
-        return Belt.tree().names().stream()
-                .map(name -> DynamicTest.dynamicTest(name, () -> move(name)));
+        return specs().map(spec ->
+                DynamicTest.dynamicTest(spec.name(), () -> move(spec, written(spec))));
     }
 
-    private static void move(String name) {
-        Spec spec = Belt.tree().find(name).map(Command::spec).orElseThrow();
+    /// Most options are shared by many commands, and the parser knows of a command only its options and their reach.
+    @TestFactory
+    Stream<DynamicTest> everyOptionStandsAnywhereWithEachReach() {
+        var seen = new HashSet<List<Object>>();
+        return specs().<DynamicTest>mapMulti((spec, tests) -> {
+            List<Written> fresh =
+                    written(spec).stream()
+                            .filter(each ->
+                                    seen.add(
+                                            List.of(
+                                                    spec.reach(),
+                                                    each.option().kind(),
+                                                    each.option().names(),
+                                                    each.words())))
+                            .toList();
+            if (!fresh.isEmpty()) {
+                tests.accept(DynamicTest.dynamicTest(spec.name(), () -> move(spec, fresh)));
+            }
+        });
+    }
+
+    private static Stream<Spec> specs() {
+        return Belt.tree().names().stream()
+                .map(name -> Belt.tree().find(name).orElseThrow().spec());
+    }
+
+    private static void move(Spec spec, List<Written> ways) {
+        String name = spec.name();
         int places =
                 switch (spec.reach()) {
                     case ALL -> ARGUMENTS.size();
                     case SECOND_WORD -> 1;
                     case FIRST_WORD, PASS_THROUGH -> 0;
                 };
-        for (Written each : written(spec)) {
+        for (Written each : ways) {
             var expected = new Values(Map.of(each.option(), each.read()), ARGUMENTS, Map.of());
             for (int place = 0; place <= places; place++) {
                 assertThat(parse(spec, inserted(each.words(), place)))

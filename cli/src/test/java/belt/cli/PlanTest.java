@@ -52,7 +52,8 @@ class PlanTest {
                                 row.line(),
                                 () -> {
                                     int exit = row.kind() == Kind.REFUSES ? 2 : 0;
-                                    changesNothing(exit, row.words("--plan"));
+                                    Map<String, String> before = world.files();
+                                    changesNothing(before, exit, row.words("--plan"));
                                     if (row.kind() == Kind.REFUSES) {
                                         assertThat(world.run().err).contains("[cli.no-plan]");
                                     } else if (row.kind() != Kind.READS) {
@@ -60,10 +61,10 @@ class PlanTest {
                                     }
                                     String planned = world.run().out;
                                     world.run().env.put("BELT_PLAN", "true");
-                                    changesNothing(exit, row.words());
+                                    changesNothing(before, exit, row.words());
                                     world.run().env.remove("BELT_PLAN");
                                     assertThat(world.run().out).isEqualTo(planned);
-                                    changesNothing(0, row.words("--explain"));
+                                    changesNothing(before, 0, row.words("--explain"));
                                 }));
     }
 
@@ -201,14 +202,17 @@ class PlanTest {
         }
     }
 
-    private static void changesNothing(int exit, String... words) throws IOException {
-        Map<String, String> before = world.files();
+    private static void changesNothing(Map<String, String> before, int exit, String... words)
+            throws IOException {
         world.takeChanges();
         world.run().belt(exit, words);
         assertThat(world.takeChanges()).as("asked for by %s", List.of(words)).isEmpty();
-        assertThat(world.files())
-                .as("after %s", List.of(words))
-                .containsExactlyInAnyOrderEntriesOf(before);
+        Map<String, String> after = world.files();
+        if (!after.equals(before)) { // the assertion names what differs, and takes long for it
+            assertThat(after)
+                    .as("after %s", List.of(words))
+                    .containsExactlyInAnyOrderEntriesOf(before);
+        }
     }
 
     @TestFactory

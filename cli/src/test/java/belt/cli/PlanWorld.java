@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import javax.net.ssl.SSLContext;
 
 /// A folder with all that commands can change: clusters at two providers, a stopped machine, one that no inventory
 /// knows, an interrupted create, an account, files to apply, folders of other programs, and nodes with an API.
@@ -48,15 +49,20 @@ final class PlanWorld implements AutoCloseable {
     private final Path folder;
     private final Path kept;
     private final FakeDigitalOcean ocean;
-    private final FakeApi api;
-    private final BeltRun run;
+    private final List<SSLContext> tls;
+    private final Map<String, String> env;
+    private FakeApi api;
+    private BeltRun run;
 
-    private PlanWorld(Path folder, FakeDigitalOcean ocean, FakeApi api, BeltRun run) {
+    private PlanWorld(
+            Path folder, FakeDigitalOcean ocean, List<SSLContext> tls, Map<String, String> env)
+            throws IOException {
         this.folder = folder;
         this.kept = folder.resolveSibling(folder.getFileName() + "-kept");
         this.ocean = ocean;
-        this.api = api;
-        this.run = run;
+        this.tls = tls;
+        this.env = env;
+        serve();
     }
 
     /// @param folder an empty one
@@ -127,42 +133,59 @@ final class PlanWorld implements AutoCloseable {
             copy(Path.of("..", example), Files.createDirectories(folder.resolve(example)));
         }
         var keys = new ClusterKeys(Workspace.find(folder).require("demo"), InstantSource.system());
-        FakeApi api = FakeApi.start(keys.operatorCa());
-        run.env.put("BELT_API_PORT", Integer.toString(api.port()));
-        run.env.put("DOCKER_HOST", "tcp://127.99.0.1:" + api.port());
         run.env.put("BELT_BACKUP_PASSPHRASE", "env:PHRASE");
         run.env.put("PHRASE", "correct horse");
         Files.copy(BACKUP, folder.resolve("saved.backup"));
-        run.belt(0, "node", "ls"); // creates the operator's certificate
-        var world = new PlanWorld(folder, ocean, api, run);
+        var world = new PlanWorld(folder, ocean, FakeApi.certify(keys.operatorCa()), run.env);
+        world.run.belt(0, "node", "ls"); // creates the operator's certificate
         copy(folder, Files.createDirectory(world.kept));
         return world;
     }
 
-    /// Puts all files back as they were at the beginning, where they were: machines of the provider `fake` are files.
-    void restore() throws IOException {
-        empty(folder);
-        copy(kept, folder);
+    private void serve() throws IOException {
+        api = FakeApi.start(tls);
+        run = new BeltRun(folder);
+        run.env.putAll(env);
+        run.env.put("BELT_API_PORT", Integer.toString(api.port()));
+        run.env.put("DOCKER_HOST", "tcp://127.99.0.1:" + api.port());
     }
 
-    private static void empty(Path folder) throws IOException {
+    /// Puts the files, the nodes and the command line back as they were at the beginning: much less work than a new world.
+    void reset() throws IOException {
+        api.close();
+        restore();
+        serve();
+    }
+
+    /// Puts all files back as they were at the beginning, where they were: machines of the provider `fake` are files.
+    void restore() throws IOException {
         try (var all = Files.walk(folder)) {
             for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                if (!path.equals(folder)) {
+                if (!isSame(path, kept.resolve(folder.relativize(path)))) {
                     Files.delete(path);
                 }
             }
         }
+        copy(kept, folder);
     }
 
+    private static boolean isSame(Path path, Path original) throws IOException {
+        if (Files.isDirectory(path)) {
+            return Files.isDirectory(original);
+        }
+        return Files.isRegularFile(original)
+                && Files.getPosixFilePermissions(path)
+                        .equals(Files.getPosixFilePermissions(original))
+                && Files.mismatch(path, original) < 0;
+    }
+
+    /// Copies what is missing.
     private static void copy(Path from, Path to) throws IOException {
         try (var all = Files.walk(from)) {
             for (Path path : all.toList()) {
-                if (!path.equals(from)) {
-                    Files.copy(
-                            path,
-                            to.resolve(from.relativize(path)),
-                            StandardCopyOption.COPY_ATTRIBUTES);
+                Path copy = to.resolve(from.relativize(path));
+                if (!Files.exists(copy)) {
+                    Files.copy(path, copy, StandardCopyOption.COPY_ATTRIBUTES);
                 }
             }
         }

@@ -8,26 +8,32 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Work on nodes that was cut short: what belt says about it, and that the same command goes on.
 class UnfinishedWorkTest {
-    @TempDir private Path folder;
-    private PlanWorld world;
+    @TempDir private static Path folder;
+    private static PlanWorld world;
     private BeltRun run;
 
-    @BeforeEach
-    void begin() throws IOException, GeneralSecurityException {
+    @BeforeAll
+    static void begin() throws IOException, GeneralSecurityException {
         world = PlanWorld.in(Files.createDirectory(folder.resolve("world")));
+    }
+
+    @BeforeEach
+    void reset() throws IOException {
+        world.reset();
         run = world.run();
         world.takeChanges();
     }
 
-    @AfterEach
-    void end() {
+    @AfterAll
+    static void end() {
         world.close();
     }
 

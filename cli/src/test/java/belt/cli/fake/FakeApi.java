@@ -122,10 +122,19 @@ public final class FakeApi implements AutoCloseable {
                 .formatted(id, role, name, name, manager);
     }
 
-    /// Starts it.
+    /// The TLS of the three nodes, which any number of starts may share.
     ///
     /// @param ca the cluster's operator CA
-    public static FakeApi start(OperatorCa ca) throws IOException, GeneralSecurityException {
+    public static List<SSLContext> certify(OperatorCa ca)
+            throws IOException, GeneralSecurityException {
+        return List.of(
+                context(ca, "127.99.0.1"), context(ca, "127.99.0.2"), context(ca, "127.99.0.3"));
+    }
+
+    /// Starts it.
+    ///
+    /// @param tls from {@link #certify}
+    public static FakeApi start(List<SSLContext> tls) throws IOException {
         var api = new FakeApi();
         int port = 0;
         for (int number = 1; number <= 3; number++) {
@@ -133,7 +142,7 @@ public final class FakeApi implements AutoCloseable {
             var server =
                     HttpsServer.create(
                             new InetSocketAddress(InetAddress.ofLiteral(address), port), 0);
-            server.setHttpsConfigurator(new HttpsConfigurator(context(ca, address)));
+            server.setHttpsConfigurator(new HttpsConfigurator(tls.get(number - 1)));
             int which = number;
             server.createContext("/", exchange -> api.answer(exchange, which));
             server.setExecutor(api.threads);
