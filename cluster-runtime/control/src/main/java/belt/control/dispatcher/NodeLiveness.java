@@ -192,7 +192,8 @@ final class NodeLiveness {
             lastArrival += pause;
             overloadedUntil = nowNanos + OVERLOAD.toNanos();
         }
-        if (pause > period.toNanos()) {
+        // with a short period the usual time between two checks is no such pause
+        if (pause > Math.max(period.toNanos(), LATE_NANOS)) {
             // nodes may have given their sessions up, and come back as to a new leader
             awaited.addAll(lastSeen.keySet());
             lastArrival = nowNanos;

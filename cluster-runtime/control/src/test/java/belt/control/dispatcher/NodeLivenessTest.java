@@ -52,6 +52,16 @@ class NodeLivenessTest {
     }
 
     @Test
+    void aSilentNodeIsDownWithAPeriodShorterThanTheChecks() {
+        for (int i = 0; i < 3; i++) {
+            now += CHECK;
+            liveness.check(now, Duration.ofMillis(500));
+        }
+
+        assertThat(state()).isEqualTo(NodeState.DOWN);
+    }
+
+    @Test
     void aNodeThatCameBackCanGoDownAgain() {
         for (int i = 0; i < 3; i++) {
             beSilent();
