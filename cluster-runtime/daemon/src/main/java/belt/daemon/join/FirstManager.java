@@ -18,6 +18,7 @@ import belt.pki.CertificateRole;
 import belt.pki.ClusterCa;
 import belt.pki.Member;
 import belt.pki.NodeIdentity;
+import belt.pki.Pem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,10 @@ public record FirstManager(Node node, NodeIdentity identity) {
                         new Member(cluster.value(), CertificateRole.MANAGER, id.value()),
                         List.of(machine.address()),
                         validity);
+        var identity = NodeIdentity.of(request.privateKey(), issued.pem(), ca.trustedPem());
+        // without it the leader would take its own node for one that has missed a new CA
+        var tls =
+                NodeDescription.TlsInfo.of(Pem.of(identity.roots().getFirst()), identity.issuer());
         var node =
                 new Node(
                         id,
@@ -59,10 +64,9 @@ public record FirstManager(Node node, NodeIdentity identity) {
                         new NodeSpec("", Map.of(), Role.MANAGER, availability),
                         Role.MANAGER,
                         Membership.ACCEPTED,
-                        machine.description(),
+                        machine.description().withTls(tls),
                         new NodeStatus(NodeState.UNKNOWN, "", machine.address()),
                         machine.peer());
-        return new FirstManager(
-                node, NodeIdentity.of(request.privateKey(), issued.pem(), ca.trustedPem()));
+        return new FirstManager(node, identity);
     }
 }

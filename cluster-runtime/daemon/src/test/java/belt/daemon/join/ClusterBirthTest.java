@@ -2,6 +2,7 @@ package belt.daemon.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.control.ca.ClusterTls;
 import belt.http.swarm.LocalNode;
 import belt.model.Availability;
 import belt.model.Cluster;
@@ -17,7 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ClusterBirthTest {
-    private static Cluster born(int dataPathPort, List<String> pools, int subnetSize) {
+    private static ClusterBirth born(int dataPathPort, List<String> pools, int subnetSize) {
         var request =
                 new LocalNode.InitRequest(
                         "",
@@ -38,17 +39,16 @@ class ClusterBirthTest {
                         new NodeDescription.TlsInfo("", "", ""),
                         "0.1.0");
         return ClusterBirth.of(
-                        request,
-                        node,
-                        "10.0.0.5",
-                        new ManagerPeer("10.0.0.5:2378", "10.0.0.5:2377", ""),
-                        Instant::now)
-                .cluster();
+                request,
+                node,
+                "10.0.0.5",
+                new ManagerPeer("10.0.0.5:2378", "10.0.0.5:2377", ""),
+                Instant::now);
     }
 
     @Test
     void keepsWhatTheClusterWasAskedFor() {
-        Cluster cluster = born(7789, List.of("10.64.0.0/12", "192.168.0.0/16"), 26);
+        Cluster cluster = born(7789, List.of("10.64.0.0/12", "192.168.0.0/16"), 26).cluster();
 
         assertThat(cluster.addressPool()).containsExactly("10.64.0.0/12", "192.168.0.0/16");
         assertThat(cluster.subnetSize()).isEqualTo(26);
@@ -56,8 +56,15 @@ class ClusterBirthTest {
     }
 
     @Test
+    void itsFirstNodeNeedsNoOtherCertificate() {
+        ClusterBirth birth = born(0, List.of(), 0);
+
+        assertThat(ClusterTls.of(birth.cluster()).isFollowedBy(birth.node())).isTrue();
+    }
+
+    @Test
     void hasSwarmsDefaults() {
-        Cluster cluster = born(0, List.of(), 0);
+        Cluster cluster = born(0, List.of(), 0).cluster();
 
         assertThat(cluster.addressPool()).containsExactly("10.0.0.0/8");
         assertThat(cluster.subnetSize()).isEqualTo(24);
