@@ -108,6 +108,7 @@
       <dependency><groupId>belt</groupId><artifactId>belt-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>beltd</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>belt</groupId><artifactId>beltd</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-provider-spi</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-provider-spi</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-provider-local</artifactId><version>${project.version}</version></dependency>

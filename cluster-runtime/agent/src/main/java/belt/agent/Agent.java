@@ -4,6 +4,7 @@ import belt.agent.files.FileRequests;
 import belt.agent.files.MemoryFiles;
 import belt.agent.logs.LogSubscriptions;
 import belt.agent.session.Connector;
+import belt.agent.session.ReconnectPauses;
 import belt.agent.session.Session;
 import belt.agent.session.SessionHost;
 import belt.agent.task.Executor;
@@ -37,8 +38,19 @@ public final class Agent implements AutoCloseable {
     /// @param timer for delayed work
     /// @param clock for statuses
     /// @param random adds jitter to reconnects
+    /// @param pauses between reconnects
     public record Surroundings(
-            Connector connector, Timer timer, InstantSource clock, RandomGenerator random) {}
+            Connector connector,
+            Timer timer,
+            InstantSource clock,
+            RandomGenerator random,
+            ReconnectPauses pauses) {
+        /// With the pauses for production.
+        public Surroundings(
+                Connector connector, Timer timer, InstantSource clock, RandomGenerator random) {
+            this(connector, timer, clock, random, ReconnectPauses.DEFAULT);
+        }
+    }
 
     private final Supplier<LocalNode> node;
     private final Supplier<NodeDescription> description;
@@ -80,7 +92,8 @@ public final class Agent implements AutoCloseable {
                         around.timer(),
                         new Host(),
                         state.managers(),
-                        around.random());
+                        around.random(),
+                        around.pauses());
         this.logs = new LogSubscriptions(tasks, session);
     }
 

@@ -2,11 +2,11 @@ package belt.daemon;
 
 import belt.core.BeltException;
 import belt.core.Secret;
-import belt.daemon.config.BuildVersion;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.DaemonProblem;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
+import belt.daemon.membership.ManagerRole;
 import belt.daemon.membership.TicketedJoin;
 import belt.http.server.ApiServer;
 import belt.http.server.Listener;
@@ -30,43 +30,43 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A running daemon: creates its parts, connects them, and stops them in reverse order.
-final class Daemon implements AutoCloseable {
+public final class Daemon implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
 
     private final DaemonConfig config;
     private final InstantSource clock = Clock.systemUTC();
-    private final CompletableFuture<Integer> ended = new CompletableFuture<>();
     private final CurrentIdentity identity = new CurrentIdentity();
     private final OwnAddresses addresses;
     private final StateLock lock;
     private final @Nullable DockerSocket dockerSocket;
-    private final LocalRuntime runtime;
-    private final @Nullable EngineDriver driver;
+    private final NodeHost runtime;
     private final ClusterNode node;
     private final ApiServer api;
     private final List<Thread> background = new ArrayList<>();
     private final TicketedJoin joining;
 
-    private Daemon(DaemonConfig config) throws InterruptedException {
+    /// Starts a daemon.
+    ///
+    /// @param fatal is told when the node cannot go on
+    public Daemon(DaemonConfig config, NodeHost.Opener host, Consumer<BeltException> fatal)
+            throws InterruptedException {
         this.config = config;
         prepareFolders();
         this.lock = StateLock.take(config.stateDir().resolve("lock"));
         this.dockerSocket = DockerSocket.of(config).orElse(null);
         this.addresses = OwnAddresses.of(config);
-        this.runtime = new LocalRuntime(addresses, identity, true);
-        this.driver =
-                runtime.plugin().map(EngineDriver::start).orElse(null); // before any task starts
-        this.node = new ClusterNode(addresses, identity, runtime, this::fail, clock);
+        this.runtime = host.open(addresses, identity);
+        this.node = new ClusterNode(addresses, identity, runtime, fatal, clock);
         node.resume();
         runtime.start(() ->
                 node.worker()
                         .ifPresent(role -> role.reconnect("the node's description has changed")));
-        SocketGroup.ensure();
         this.api =
                 new DaemonApi(addresses, identity, runtime, node, clock)
                         .start(
@@ -81,7 +81,7 @@ final class Daemon implements AutoCloseable {
         }
         LOG.info(
                 "beltd {} listening on {} and {}",
-                BuildVersion.text(),
+                runtime.description().beltVersion(),
                 config.apiSocket(),
                 api.tlsAddress().map(Object::toString).orElse("no TLS"));
         this.joining = TicketedJoin.start(config, node, runtime);
@@ -91,15 +91,21 @@ final class Daemon implements AutoCloseable {
     ///
     /// @return the exit code
     static int runUntilStopped(DaemonConfig config) throws InterruptedException {
-        var daemon = new Daemon(config);
+        var ended = new CompletableFuture<Integer>();
+        SocketGroup.ensure();
+        var daemon =
+                new Daemon(
+                        config,
+                        (addresses, identity) -> new LocalRuntime(addresses, identity, true),
+                        why -> fail(why, ended));
         Runtime.getRuntime()
                 .addShutdownHook(
                         Thread.ofPlatform()
                                 .unstarted(() -> {
-                                    daemon.ended.complete(Beltd.STOPPED);
+                                    ended.complete(Beltd.STOPPED);
                                     daemon.close();
                                 }));
-        int code = daemon.ended.join();
+        int code = ended.join();
         if (code != Beltd.STOPPED) {
             daemon.close();
         } else {
@@ -117,10 +123,15 @@ final class Daemon implements AutoCloseable {
         }
     }
 
-    private void fail(BeltException why) {
+    private static void fail(BeltException why, CompletableFuture<Integer> ended) {
         LOG.error("beltd failed: {}", why.getMessage());
         Beltd.report(why);
         ended.complete(Beltd.codeOf(why));
+    }
+
+    /// The node's membership.
+    public ClusterNode node() {
+        return node;
     }
 
     private void prepareFolders() {
@@ -173,6 +184,12 @@ final class Daemon implements AutoCloseable {
         }
     }
 
+    /// Stops without handing the leadership over, as if the process had died.
+    public void halt() {
+        node.manager().ifPresent(ManagerRole::keepLeadership);
+        close();
+    }
+
     @Override
     public void close() {
         joining.close();
@@ -182,9 +199,6 @@ final class Daemon implements AutoCloseable {
         }
         api.close();
         node.close();
-        if (driver != null) {
-            driver.close();
-        }
         runtime.close();
         lock.close();
     }

@@ -1,12 +1,9 @@
 package belt.daemon;
 
-import belt.agent.describe.HostResources;
 import belt.daemon.api.DaemonLogs;
 import belt.daemon.api.DaemonMetrics;
-import belt.daemon.api.DaemonNetworks;
 import belt.daemon.api.DaemonNode;
 import belt.daemon.api.ForwardingTls;
-import belt.daemon.config.BuildVersion;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
@@ -16,8 +13,8 @@ import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiHandler;
 import belt.http.server.ApiServer;
 import belt.http.server.Listener;
-import belt.http.swarm.ClusterNetworks;
 import belt.http.swarm.OwnInfo;
+import belt.model.NodeDescription;
 import belt.overlay.diagnosis.NodeDiagnosis;
 import belt.pki.CurrentIdentity;
 import java.time.Duration;
@@ -29,13 +26,10 @@ import java.util.concurrent.Executor;
 record DaemonApi(
         OwnAddresses addresses,
         CurrentIdentity identity,
-        LocalRuntime runtime,
+        NodeHost runtime,
         ClusterNode node,
         InstantSource clock) {
     private static final Duration HEAD_TIME = Duration.ofSeconds(20);
-
-    /// How long requests wait for a new leader; an election takes one or two seconds.
-    private static final Duration ELECTION = Duration.ofSeconds(10);
 
     /// @param background runs work that goes on until it is interrupted
     ApiServer start(List<Listener> listeners, Executor background) {
@@ -45,11 +39,12 @@ record DaemonApi(
     private ApiHandler handler(Executor background) {
         DaemonConfig config = addresses.config();
         var engine = config.engine().map(Engine::at).orElseGet(Engine::none);
-        var resources = HostResources.own().read();
+        NodeDescription described = runtime.description();
+        var resources = described.resources();
         var own =
                 new OwnInfo(
                         runtime.hostname(),
-                        BuildVersion.text(),
+                        described.beltVersion(),
                         Math.toIntExact(Math.max(1, resources.nanoCpus() / 1_000_000_000)),
                         resources.memoryBytes(),
                         config.labels());
@@ -68,15 +63,14 @@ record DaemonApi(
                         clock,
                         diagnosis,
                         metrics,
-                        config.stateDir(),
+                        runtime::usedRanges,
                         () -> runtime.description().engine()),
-                new DaemonLogs(node),
-                new LeaderForwarder(new ForwardingTls(config, identity), ELECTION),
+                new DaemonLogs(node, config.builtIn().logDir()),
+                new LeaderForwarder(
+                        new ForwardingTls(config, identity), config.timers().leaderWait()),
                 own,
                 clock,
-                runtime.containerNetworks()
-                        .<ClusterNetworks>map(networks -> new DaemonNetworks(networks, node))
-                        .orElse(ClusterNetworks.NONE),
+                runtime.containerNetworks(node),
                 background);
     }
 }

@@ -13,12 +13,13 @@ import belt.agent.task.RuntimeExecutor;
 import belt.agent.task.StartLimiter;
 import belt.agent.timer.SharedTimer;
 import belt.api.Message;
+import belt.daemon.api.DaemonNetworks;
 import belt.daemon.config.BuildVersion;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.OwnAddresses;
-import belt.daemon.membership.NodeRuntime;
+import belt.daemon.membership.ClusterNode;
 import belt.engine.DockerEngine;
-import belt.engine.plugin.PluginNetworks;
+import belt.http.swarm.ClusterNetworks;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.Platform;
@@ -45,7 +46,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// This host: its name, resources and engine, and the executors of its tasks.
-final class LocalRuntime implements NodeRuntime, AutoCloseable {
+final class LocalRuntime implements NodeHost {
     private static final Logger LOG = LoggerFactory.getLogger(LocalRuntime.class);
 
     /// The interval of the engine's health checks.
@@ -65,6 +66,7 @@ final class LocalRuntime implements NodeRuntime, AutoCloseable {
     private final IngressForwarder forwarder = new IngressForwarder(timer);
     private final TunnelKeys tunnelKeys;
     private final @Nullable NodeNetworks networks;
+    private final @Nullable EngineDriver driver;
 
     /// Stays true: a package that is missing for a moment must not interrupt running tasks.
     private volatile boolean encrypts;
@@ -98,6 +100,10 @@ final class LocalRuntime implements NodeRuntime, AutoCloseable {
                         HostResources.own(),
                         networks != null,
                         new TlsFacts(identity));
+        this.driver = // before any task starts
+                networks == null || engine == null
+                        ? null
+                        : EngineDriver.start(networks.pluginEndpoints());
     }
 
     private @Nullable NodeNetworks networks(DaemonConfig config) {
@@ -115,27 +121,26 @@ final class LocalRuntime implements NodeRuntime, AutoCloseable {
                 timer);
     }
 
-    /// Handles the engine's calls to belt's network driver; empty on a node that has no engine or no networks.
-    Optional<PluginNetworks> plugin() {
-        return networks == null || engine == null
-                ? Optional.empty()
-                : Optional.of(networks.pluginEndpoints());
+    @Override
+    public ClusterNetworks containerNetworks(ClusterNode node) {
+        return engine == null || networks == null
+                ? ClusterNetworks.NONE
+                : new DaemonNetworks(networks, node);
     }
 
-    /// The cluster's networks, for standalone containers; empty where they can join none.
-    Optional<NodeNetworks> containerNetworks() {
-        return engine == null ? Optional.empty() : Optional.ofNullable(networks);
+    @Override
+    public List<String> usedRanges() {
+        return NodeDescriber.usedRanges();
     }
 
-    /// The node's part of `belt doctor`; empty if it takes no part in the cluster's networks.
-    Optional<NodeDiagnosis> diagnosis() {
+    @Override
+    public Optional<NodeDiagnosis> diagnosis() {
         return Optional.ofNullable(networks).map(NodeNetworks::diagnosis);
     }
 
     /// Checks the host now, and periodically from then on.
-    ///
-    /// @param changed called when the description has changed
-    void start(Runnable changed) {
+    @Override
+    public void start(Runnable changed) {
         onChange = changed;
         look(0);
     }
@@ -294,6 +299,9 @@ final class LocalRuntime implements NodeRuntime, AutoCloseable {
 
     @Override
     public void close() {
+        if (driver != null) {
+            driver.close();
+        }
         closeExecutors();
         if (networks != null) {
             networks.close();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The certificate data of a node for `node inspect`, by which the leader also sees whether the node follows a rotation
 /// of the CA. Derived once for each identity.
-final class TlsFacts implements Supplier<TlsInfo> {
+public final class TlsFacts implements Supplier<TlsInfo> {
     private record Known(NodeIdentity identity, TlsInfo info) {}
 
     private static final TlsInfo NONE = new TlsInfo("", "", "");
@@ -18,7 +18,7 @@ final class TlsFacts implements Supplier<TlsInfo> {
     private final CurrentIdentity identity;
     private final AtomicReference<@Nullable Known> last = new AtomicReference<>();
 
-    TlsFacts(CurrentIdentity identity) {
+    public TlsFacts(CurrentIdentity identity) {
         this.identity = identity;
     }
 

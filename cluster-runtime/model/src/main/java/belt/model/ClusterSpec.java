@@ -63,6 +63,24 @@ public record ClusterSpec(
                 externalCas);
     }
 
+    public ClusterSpec withHeartbeatPeriod(Duration other) {
+        return new ClusterSpec(
+                name,
+                labels,
+                taskHistoryRetentionLimit,
+                snapshotInterval,
+                keepOldSnapshots,
+                logEntriesForSlowFollowers,
+                electionTick,
+                heartbeatTick,
+                other,
+                nodeCertExpiry,
+                forceRotate,
+                taskLogDriver,
+                autoLockManagers,
+                externalCas);
+    }
+
     public ClusterSpec withForceRotate(long other) {
         return new ClusterSpec(
                 name,

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param log sizes and limits of the log
 /// @param snapshots when a snapshot is taken, and what is kept
 /// @param cipher encrypts the log; null for a cluster without encryption
+/// @param longestRetry the limit of the leader's growing pauses between calls of a manager that fails; 5 s as in Ratis
 public record RaftSettings(
         Member member,
         Path directory,
@@ -27,7 +28,10 @@ public record RaftSettings(
         Elections elections,
         LogLimits log,
         Snapshots snapshots,
-        @Nullable LogCipher cipher) {
+        @Nullable LogCipher cipher,
+        Duration longestRetry) {
+    public static final Duration LONGEST_RETRY = Duration.ofSeconds(5);
+
     /// Without encryption.
     public RaftSettings(
             Member member,
@@ -36,7 +40,7 @@ public record RaftSettings(
             Elections elections,
             LogLimits log,
             Snapshots snapshots) {
-        this(member, directory, tls, elections, log, snapshots, null);
+        this(member, directory, tls, elections, log, snapshots, null, LONGEST_RETRY);
     }
 
     /// @param cluster the cluster; its group id is made from it, so that two clusters never mix
@@ -127,19 +131,27 @@ public record RaftSettings(
     }
 
     public RaftSettings withElections(Elections other) {
-        return new RaftSettings(member, directory, tls, other, log, snapshots, cipher);
+        return new RaftSettings(
+                member, directory, tls, other, log, snapshots, cipher, longestRetry);
     }
 
     public RaftSettings withLog(LogLimits other) {
-        return new RaftSettings(member, directory, tls, elections, other, snapshots, cipher);
+        return new RaftSettings(
+                member, directory, tls, elections, other, snapshots, cipher, longestRetry);
     }
 
     public RaftSettings withSnapshots(Snapshots other) {
-        return new RaftSettings(member, directory, tls, elections, log, other, cipher);
+        return new RaftSettings(
+                member, directory, tls, elections, log, other, cipher, longestRetry);
     }
 
     public RaftSettings withCipher(@Nullable LogCipher other) {
-        return new RaftSettings(member, directory, tls, elections, log, snapshots, other);
+        return new RaftSettings(
+                member, directory, tls, elections, log, snapshots, other, longestRetry);
+    }
+
+    public RaftSettings withLongestRetry(Duration other) {
+        return new RaftSettings(member, directory, tls, elections, log, snapshots, cipher, other);
     }
 
     /// The folder of Ratis' own files.

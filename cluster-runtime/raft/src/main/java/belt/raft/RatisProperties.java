@@ -61,6 +61,10 @@ final class RatisProperties {
         GrpcConfigKeys.Server.setHost(keys, settings.member().bindHost());
         GrpcConfigKeys.Server.setPort(keys, settings.member().bindPort());
         GrpcConfigKeys.setMessageSizeMax(keys, SizeInBytes.valueOf(APPEND_BYTES_MAX + (1 << 20)));
+        long longest = settings.longestRetry().toMillis();
+        // pairs of a pause and how often it is used
+        RaftServerConfigKeys.Log.Appender.setRetryPolicy(
+                keys, "1ms,10, " + Math.min(1000, longest) + "ms,20, " + longest + "ms,1000");
     }
 
     static Parameters transport(RaftSettings settings, AppendInterceptor appends) {

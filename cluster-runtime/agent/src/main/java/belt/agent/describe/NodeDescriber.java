@@ -32,7 +32,9 @@ public final class NodeDescriber {
                     NodeDescription.OPERATORS,
                     NodeDescription.HISTORY,
                     NodeDescription.SITES);
-    private static final List<String> ON_NETWORKS =
+
+    /// All features of this version.
+    public static final List<String> ON_NETWORKS =
             List.of(
                     NodeDescription.FILES,
                     NodeDescription.NETWORKS,

@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
 /// the published ports and the engine. Closing leaves the kernel's state: connections continue without beltd.
 ///
 /// The lock guards the table; it is not held during blocking calls.
-public final class NodeNetworks implements ContainerNetworks, AutoCloseable {
+public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeNetworks.class);
     private static final Duration SAVE_DELAY = Duration.ofSeconds(1);
     private static final Duration LEAVING = Duration.ofSeconds(10);
@@ -251,7 +251,7 @@ public final class NodeNetworks implements ContainerNetworks, AutoCloseable {
         return new EngineSide(engineNetwork(network), network.spec().ingress(), gateways(network));
     }
 
-    /// The engine's id for a network that a container is about to join; the leader may announce the network only then.
+    @Override
     public String engineNetwork(Network network) throws InterruptedException {
         if (engine == null) {
             throw new BeltException.NotFound(
@@ -295,7 +295,7 @@ public final class NodeNetworks implements ContainerNetworks, AutoCloseable {
         }
     }
 
-    /// Attachments of this node's containers that belong to no service.
+    @Override
     public List<Endpoint> attached() {
         lock.lock();
         try {

@@ -9,16 +9,6 @@ import java.util.random.RandomGenerator;
 /// Decides when a {@link Session} tries again, and whether it leaves a manager that is not the leader. The session's
 /// lock guards it.
 final class ReconnectPolicy {
-    /// During an election a node stays with a manager and greets again: a handshake costs far more.
-    static final Duration GREET_AGAIN = Duration.ofSeconds(1);
-
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
-
-    /// The others need about so long to notice that their leader has ended, and to elect one. Nodes that came sooner
-    /// would take the CPU from that. Each adds up to as much again at random.
-    private static final Duration ELECTION = Duration.ofMillis(1500);
-
     /// After so many it believes a manager that names a leader that did not answer.
     private static final int MAX_GREETINGS = 6;
 
@@ -26,7 +16,8 @@ final class ReconnectPolicy {
 
     private final ManagerList managers;
     private final RandomGenerator random;
-    private final Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+    private final ReconnectPauses pauses;
+    private final Backoff backoff;
     private int redirects;
     private boolean justLost;
 
@@ -37,9 +28,16 @@ final class ReconnectPolicy {
     /// @param waited the time limit if that ended the attempt, else zero
     record Outcome(ManagerAddress manager, boolean heard, boolean welcomed, Duration waited) {}
 
-    ReconnectPolicy(ManagerList managers, RandomGenerator random) {
+    ReconnectPolicy(ManagerList managers, RandomGenerator random, ReconnectPauses pauses) {
         this.managers = managers;
         this.random = random;
+        this.pauses = pauses;
+        this.backoff = new Backoff(pauses.first(), pauses.longest());
+    }
+
+    /// The pause before a node that stays with a manager greets it again.
+    Duration beforeGreeting() {
+        return pauses.greetAgain();
     }
 
     /// A manager accepted the session.
@@ -89,7 +87,7 @@ final class ReconnectPolicy {
                         && managers.all().size() > 1;
         justLost = outcome.welcomed() && managers.isPreferred(outcome.manager());
         if (leaderEnded) {
-            return ELECTION.plusMillis(random.nextLong(ELECTION.toMillis()));
+            return pauses.election().plusMillis(random.nextLong(pauses.election().toMillis()));
         }
         Duration pause = atOnce ? Duration.ZERO : backOff().minus(outcome.waited());
         return pause.isPositive() ? pause : Duration.ZERO;

@@ -44,12 +44,13 @@ public final class Session implements AutoCloseable {
             Timer timer,
             SessionHost host,
             List<ManagerAddress> managers,
-            RandomGenerator random) {
+            RandomGenerator random,
+            ReconnectPauses pauses) {
         this.connector = connector;
         this.timer = timer;
         this.host = host;
         this.managers = new ManagerList(managers, random);
-        this.policy = new ReconnectPolicy(this.managers, random);
+        this.policy = new ReconnectPolicy(this.managers, random, pauses);
     }
 
     /// Starts connecting.
@@ -369,7 +370,7 @@ public final class Session implements AutoCloseable {
                 Link open = link;
                 if (open != null && !welcomed && policy.staysFor(redirect, manager, greetings)) {
                     restartTimeout();
-                    timer.after(ReconnectPolicy.GREET_AGAIN, () -> greet(open));
+                    timer.after(policy.beforeGreeting(), () -> greet(open));
                     return;
                 }
                 atOnce = policy.follow(redirect);

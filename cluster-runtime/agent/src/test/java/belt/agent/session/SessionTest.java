@@ -35,7 +35,8 @@ class SessionTest {
                     timer,
                     host,
                     List.of(FakeManagers.manager(1), FakeManagers.manager(2)),
-                    new Random(1));
+                    new Random(1),
+                    ReconnectPauses.DEFAULT);
 
     private static final class Host implements SessionHost {
         final List<Message> received = new ArrayList<>();
@@ -301,7 +302,14 @@ class SessionTest {
                     };
             var all = new ArrayList<>(lost);
             all.add(FakeManagers.manager(3));
-            var node = new Session(cluster, time, new Host(), all, new Random(seed));
+            var node =
+                    new Session(
+                            cluster,
+                            time,
+                            new Host(),
+                            all,
+                            new Random(seed),
+                            ReconnectPauses.DEFAULT);
             node.start();
             time.pass(Duration.ofMinutes(1));
             assertThat(node.connected()).isFalse();

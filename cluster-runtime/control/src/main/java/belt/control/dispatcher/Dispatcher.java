@@ -80,7 +80,7 @@ public final class Dispatcher implements AutoCloseable {
         this.intake = new StatusIntake(store, proposer, clock);
         this.ingress = new IngressTables(store);
         this.networks = new NetworkFeed(store);
-        this.drain = new DrainGate(networks);
+        this.drain = new DrainGate(networks, settings.linger());
         this.files = new FileDispatcher(store);
         this.certificates = new CertificateFeed(store);
         this.watch = store.watch(_ -> {});

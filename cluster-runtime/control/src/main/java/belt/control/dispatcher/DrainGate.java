@@ -23,11 +23,8 @@ final class DrainGate {
     /// Timeout for any other node.
     static final Duration SILENT_TIMEOUT = Duration.ofSeconds(2);
 
-    /// The time for a task to finish its requests once it gets no new ones.
-    static final Duration LINGER = Duration.ofSeconds(1);
-
     /// A task that is to stop.
-    private static final class Held {
+    private final class Held {
         private final long sinceNanos;
 
         /// The revision that each node still has to confirm.
@@ -48,7 +45,7 @@ final class DrainGate {
                 unreached = awaited.isEmpty();
                 unreachedNanos = nowNanos;
             }
-            return unreached && (!lingers || nowNanos - unreachedNanos >= LINGER.toNanos());
+            return unreached && (!lingers || nowNanos - unreachedNanos >= linger.toNanos());
         }
 
         private boolean isOver(Session session, long revision, long nowNanos) {
@@ -58,10 +55,13 @@ final class DrainGate {
     }
 
     private final NetworkFeed feed;
+    private final Duration linger;
     private final List<Task> fresh = new ArrayList<>();
     private final Map<TaskId, Held> held = new LinkedHashMap<>();
 
-    DrainGate(NetworkFeed feed) {
+    /// @param linger the time for a task to finish its requests once it gets no new ones
+    DrainGate(NetworkFeed feed, Duration linger) {
+        this.linger = linger;
         this.feed = feed;
     }
 

@@ -55,7 +55,9 @@ class DispatcherTest {
     void aSilentNodeHasToConnectAgain() throws Exception {
         var cluster = new FakeCluster();
         Node node = cluster.join(Specs.node("node1"));
-        var impatient = new DispatcherSettings(0, Duration.ofMillis(4), Duration.ofHours(1));
+        var impatient =
+                new DispatcherSettings(
+                        0, Duration.ofMillis(4), Duration.ofHours(1), Duration.ofSeconds(1));
         try (var dispatcher = dispatcher(cluster, impatient)) {
             dispatcher.start();
             var link = new Link(node);

@@ -52,7 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NetworkFeedTest {
     private final FakeCluster cluster = new FakeCluster();
     private final NetworkFeed feed = new NetworkFeed(cluster.store);
-    private final DrainGate gate = new DrainGate(feed);
+    private final DrainGate gate = new DrainGate(feed, DispatcherSettings.DEFAULT.linger());
     private final Map<NodeId, Told> told = new LinkedHashMap<>();
     private Watch watch;
 
@@ -509,7 +509,7 @@ class NetworkFeedTest {
                 session -> session.appliedRevision = ((Told) session.link).table.revision());
         long confirmed = now + DrainGate.SILENT_TIMEOUT.toNanos() * 3;
         assertThat(gate.release(confirmed)).isEmpty();
-        assertThat(gate.release(confirmed + DrainGate.LINGER.toNanos()))
+        assertThat(gate.release(confirmed + DispatcherSettings.DEFAULT.linger().toNanos()))
                 .containsExactly(before.id());
     }
 

@@ -22,11 +22,13 @@ import java.util.Optional;
 public final class DaemonLogs implements LogSource {
     private static final Map<String, String> UNITS = Map.of("beltd", "beltd", "engine", "dockerd");
     private static final Map<String, String> JOURNAL = Map.of("beltd", "beltd", "engine", "docker");
-    private static final Path FOLDER = Path.of("/var/log/belt");
 
     private final ClusterNode node;
+    private final Path folder;
 
-    public DaemonLogs(ClusterNode node) {
+    /// @param folder has the log files, unless the journal has the logs
+    public DaemonLogs(ClusterNode node, Path folder) {
+        this.folder = folder;
         this.node = node;
     }
 
@@ -95,8 +97,8 @@ public final class DaemonLogs implements LogSource {
         }
     }
 
-    private static List<String> command(String unit, long tail, boolean follow) {
-        Path file = FOLDER.resolve(UNITS.getOrDefault(unit, unit) + ".log");
+    private List<String> command(String unit, long tail, boolean follow) {
+        Path file = folder.resolve(UNITS.getOrDefault(unit, unit) + ".log");
         String lines = tail < 0 ? "+1" : Long.toString(tail);
         var command = new ArrayList<String>();
         if (Files.exists(file)) {

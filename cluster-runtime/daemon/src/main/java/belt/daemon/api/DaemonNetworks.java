@@ -1,7 +1,7 @@
 package belt.daemon.api;
 
 import belt.agent.network.AttachmentRequests;
-import belt.agent.network.NodeNetworks;
+import belt.agent.network.StandaloneNetworks;
 import belt.api.Message.Endpoint;
 import belt.core.BeltException;
 import belt.daemon.config.DaemonProblem;
@@ -17,10 +17,10 @@ import java.util.Optional;
 
 /// The cluster's networks as the API offers them to standalone containers.
 public final class DaemonNetworks implements ClusterNetworks {
-    private final NodeNetworks networks;
+    private final StandaloneNetworks networks;
     private final ClusterNode node;
 
-    public DaemonNetworks(NodeNetworks networks, ClusterNode node) {
+    public DaemonNetworks(StandaloneNetworks networks, ClusterNode node) {
         this.networks = networks;
         this.node = node;
     }
@@ -46,7 +46,7 @@ public final class DaemonNetworks implements ClusterNetworks {
                                 networks));
     }
 
-    private record OfWorker(AttachmentRequests leader, NodeId self, NodeNetworks networks)
+    private record OfWorker(AttachmentRequests leader, NodeId self, StandaloneNetworks networks)
             implements WorkerNetworks {
         @Override
         public Optional<Network> find(String name) throws InterruptedException {

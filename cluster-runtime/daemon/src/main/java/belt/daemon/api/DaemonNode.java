@@ -1,6 +1,5 @@
 package belt.daemon.api;
 
-import belt.agent.describe.NodeDescriber;
 import belt.api.Message.ManagerAddress;
 import belt.core.BeltException;
 import belt.core.Secret;
@@ -21,7 +20,6 @@ import belt.pki.CertificateRole;
 import belt.pki.NodeIdentity;
 import belt.raft.RaftStatus;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -38,7 +36,7 @@ public final class DaemonNode implements LocalNode {
     private final InstantSource clock;
     private final @Nullable NodeDiagnosis networks;
     private final DaemonMetrics metrics;
-    private final Path stateDir;
+    private final Supplier<List<String>> usedRanges;
     private final Supplier<EngineDescription> engine;
 
     /// @param networks null on a node that takes no part in the cluster's networks
@@ -48,10 +46,10 @@ public final class DaemonNode implements LocalNode {
             InstantSource clock,
             @Nullable NodeDiagnosis networks,
             DaemonMetrics metrics,
-            Path stateDir,
+            Supplier<List<String>> usedRanges,
             Supplier<EngineDescription> engine) {
         this.engine = engine;
-        this.stateDir = stateDir;
+        this.usedRanges = usedRanges;
         this.addresses = addresses;
         this.node = node;
         this.clock = clock;
@@ -66,7 +64,7 @@ public final class DaemonNode implements LocalNode {
 
     @Override
     public List<String> usedRanges() {
-        return NodeDescriber.usedRanges();
+        return usedRanges.get();
     }
 
     @Override
@@ -74,7 +72,12 @@ public final class DaemonNode implements LocalNode {
         return networks == null
                 ? Diagnosis.NONE
                 : new DaemonDiagnosis(
-                        this::facts, addresses::dataPath, clock, networks, stateDir, engine);
+                        this::facts,
+                        addresses::dataPath,
+                        clock,
+                        networks,
+                        addresses.config().stateDir(),
+                        engine);
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.util.Optional;
 /// @param labels engine labels, `key=value`
 /// @param logLevel `error`, `warn`, `info` or `debug`
 /// @param location its site, and its public address if that is not the advertised one
+/// @param builtIn what the file has no keys for
 public record DaemonConfig(
         String advertiseAddress,
         String hostname,
@@ -34,12 +35,55 @@ public record DaemonConfig(
         String dockerSocket,
         List<String> labels,
         String logLevel,
-        Location location) {
+        Location location,
+        BuiltIn builtIn) {
     /// The format that this version writes; it reads this one.
     public static final int FORMAT = 1;
 
+    /// Settings that are the same for every `beltd`, and differ only where several nodes share a process.
+    ///
+    /// @param bindAddress the local address of the cluster port and the Raft port
+    /// @param logDir the folder in which the supervisor keeps the logs of beltd and the engine
+    /// @param timers how fast the node follows changes
+    public record BuiltIn(String bindAddress, Path logDir, Timers timers) {
+        public static final BuiltIn DEFAULT =
+                new BuiltIn("0.0.0.0", Path.of("/var/log/belt"), Timers.DEFAULT);
+    }
+
     public DaemonConfig {
         labels = List.copyOf(labels);
+    }
+
+    /// As a file gives it.
+    public DaemonConfig(
+            String advertiseAddress,
+            String hostname,
+            Path stateDir,
+            Path runDir,
+            String apiListen,
+            int clusterPort,
+            int raftPort,
+            Path tlsDir,
+            String engineSocket,
+            String dockerSocket,
+            List<String> labels,
+            String logLevel,
+            Location location) {
+        this(
+                advertiseAddress,
+                hostname,
+                stateDir,
+                runDir,
+                apiListen,
+                clusterPort,
+                raftPort,
+                tlsDir,
+                engineSocket,
+                dockerSocket,
+                labels,
+                logLevel,
+                location,
+                BuiltIn.DEFAULT);
     }
 
     /// All defaults.
@@ -74,7 +118,12 @@ public record DaemonConfig(
                 dockerSocket,
                 labels,
                 logLevel,
-                location);
+                location,
+                builtIn);
+    }
+
+    public Timers timers() {
+        return builtIn.timers();
     }
 
     /// The name of this node's site.

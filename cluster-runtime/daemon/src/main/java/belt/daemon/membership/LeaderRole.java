@@ -32,11 +32,11 @@ public final class LeaderRole implements AutoCloseable {
             RaftMembership membership,
             ManagerDirectory managers,
             NodeId self,
+            DispatcherSettings dispatching,
             InstantSource clock) {
         this.membership = membership;
         this.loops = new ControlLoops(store, proposer, clock);
-        this.dispatcher =
-                new Dispatcher(store, proposer, managers, logs, DispatcherSettings.DEFAULT, clock);
+        this.dispatcher = new Dispatcher(store, proposer, managers, logs, dispatching, clock);
         this.attachments = new NodeAttachments(store, proposer);
         this.roles = new Roles(store, proposer, membership, self);
         this.push = new InfluxPush(store, clock);

@@ -2,6 +2,7 @@ package belt.daemon.membership;
 
 import belt.api.Message.ManagerAddress;
 import belt.control.ca.CaLoader;
+import belt.control.dispatcher.DispatcherSettings;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.control.join.CaServer;
 import belt.core.BeltException;
@@ -68,7 +69,9 @@ public final class ManagerRole implements AutoCloseable {
     private final ClusterPortHandler port;
     private final StreamServer server;
     private final LockWatch lockWatch;
+    private final DispatcherSettings dispatching;
     private final InstantSource clock;
+    private volatile boolean handsOver = true;
 
     private ManagerRole(
             DaemonConfig config,
@@ -80,6 +83,7 @@ public final class ManagerRole implements AutoCloseable {
             Supplier<List<ManagerAddress>> told,
             InstantSource clock) {
         this.clock = clock;
+        this.dispatching = config.timers().dispatcher();
         this.self = new NodeId(identity.get().nodeId());
         // the log may make this node the leader before the constructor has ended: the listener
         // waits for it
@@ -108,7 +112,8 @@ public final class ManagerRole implements AutoCloseable {
                     StreamServer.bind(
                             loops,
                             StreamServer.Settings.of(
-                                    new InetSocketAddress("0.0.0.0", config.clusterPort()),
+                                    new InetSocketAddress(
+                                            config.builtIn().bindAddress(), config.clusterPort()),
                                     identity,
                                     clock),
                             port,
@@ -149,7 +154,7 @@ public final class ManagerRole implements AutoCloseable {
                         new ClusterId(identity.get().clusterId()),
                         new NodeId(identity.get().nodeId()),
                         config.advertiseAddress() + ":" + config.raftPort(),
-                        "0.0.0.0",
+                        config.builtIn().bindAddress(),
                         config.raftPort(),
                         reach);
         var evictedPeers = EvictedPeers.in(folder(config));
@@ -161,6 +166,8 @@ public final class ManagerRole implements AutoCloseable {
                                 managers.except(peer -> evictedPeers.contains(peer.nodeId())),
                                 managers));
         return RaftSettings.of(member, folder(config), tls)
+                .withElections(config.timers().elections())
+                .withLongestRetry(config.timers().raftRetry())
                 .withCipher(logKey == null ? null : new DiskCipher(logKey, new SecureRandom()));
     }
 
@@ -214,7 +221,15 @@ public final class ManagerRole implements AutoCloseable {
     }
 
     private void lead() {
-        var role = new LeaderRole(store, raft, new RaftAdapter(raft, self), directory, self, clock);
+        var role =
+                new LeaderRole(
+                        store,
+                        raft,
+                        new RaftAdapter(raft, self),
+                        directory,
+                        self,
+                        dispatching,
+                        clock);
         role.start();
         leading.set(role);
         port.lead(role);
@@ -228,10 +243,16 @@ public final class ManagerRole implements AutoCloseable {
         }
     }
 
+    /// Makes {@link #close} leave it to the other managers to notice.
+    public void keepLeadership() {
+        handsOver = false;
+    }
+
     /// Stops in an orderly way: leadership is transferred first, if there is another manager.
     @Override
     public void close() {
-        if (raft.isLeader()
+        if (handsOver
+                && raft.isLeader()
                 && raft.status().peers().stream().anyMatch(RaftStatus.Peer::reachable)) {
             try {
                 raft.handOverLeadership(HAND_OVER);

@@ -39,11 +39,11 @@ import org.slf4j.LoggerFactory;
 /// A node's worker role: the agent, and the daemon's messages on the agent's session.
 public final class WorkerRole implements AgentListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerRole.class);
-    private static final Duration RETRY = Duration.ofSeconds(2);
     private static final Duration ANSWER = Duration.ofSeconds(10);
 
     private final ClusterNode owner;
     private final NodeRuntime runtime;
+    private final Duration retryPause;
     private final SharedTimer timer = new SharedTimer();
     private final FileJournal journal;
     private final Agent agent;
@@ -63,6 +63,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
             InstantSource clock) {
         this.owner = owner;
         this.runtime = runtime;
+        this.retryPause = config.timers().roleRetry();
         this.journal = FileJournal.open(folder(config));
         var id = new NodeId(owner.identity().get().nodeId());
         this.attachments = new AttachmentRequests(this::send);
@@ -80,7 +81,8 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                                 new StreamConnector(client, owner.identity(), clock, config.site()),
                                 timer,
                                 clock,
-                                new SplittableRandom()));
+                                new SplittableRandom(),
+                                config.timers().reconnects()));
         this.renewal =
                 new CertificateRenewal(
                         owner.identity(),
@@ -189,8 +191,8 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         if (answer.error().isEmpty()) {
             announcing.set(null);
         } else {
-            LOG.info("not a manager yet, retrying in {}: {}", RETRY, answer.error());
-            timer.after(RETRY, this::announce);
+            LOG.info("not a manager yet, retrying in {}: {}", retryPause, answer.error());
+            timer.after(retryPause, this::announce);
         }
     }
 
@@ -220,7 +222,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
 
     /// Repeats something after a pause, unless this role has ended by then.
     void retry(Runnable attempt) {
-        timer.after(RETRY, attempt);
+        timer.after(retryPause, attempt);
     }
 
     /// Notifies the leader and stops all tasks. If the leader cannot be notified, the node leaves anyway.

@@ -1,0 +1,36 @@
+package belt.daemon;
+
+import belt.daemon.config.OwnAddresses;
+import belt.daemon.membership.ClusterNode;
+import belt.daemon.membership.NodeRuntime;
+import belt.http.swarm.ClusterNetworks;
+import belt.overlay.diagnosis.NodeDiagnosis;
+import belt.pki.CurrentIdentity;
+import java.util.List;
+import java.util.Optional;
+
+/// The machine under a {@link Daemon}: all that it needs of a kernel and of an executor.
+public interface NodeHost extends NodeRuntime, AutoCloseable {
+    /// Gives a daemon that starts its host.
+    interface Opener {
+        NodeHost open(OwnAddresses addresses, CurrentIdentity identity);
+    }
+
+    /// Begins to watch the machine.
+    ///
+    /// @param changed called when the description has changed
+    void start(Runnable changed);
+
+    /// The address ranges that the machine has or needs to reach, in CIDR form.
+    List<String> usedRanges();
+
+    /// The node's part of `belt doctor`; empty if it takes no part in the cluster's networks.
+    Optional<NodeDiagnosis> diagnosis();
+
+    /// The cluster's networks, for standalone containers.
+    ClusterNetworks containerNetworks(ClusterNode node);
+
+    /// Lets go of the machine; its tasks keep running.
+    @Override
+    void close();
+}

@@ -1,0 +1,41 @@
+package belt.daemon.config;
+
+import belt.agent.session.ReconnectPauses;
+import belt.control.dispatcher.DispatcherSettings;
+import belt.raft.RaftSettings;
+import java.time.Duration;
+
+/// The times that decide how fast a node follows a change of its cluster. The period of heartbeats is in the cluster's
+/// spec.
+///
+/// @param elections of the managers
+/// @param raftRetry the leader's longest pause between calls of a manager that fails
+/// @param dispatcher of the leader towards nodes
+/// @param reconnects of a node without a session
+/// @param roleRetry the pause before a manager asks again to join or leave the Raft group
+/// @param leaderWait how long a request to the API waits for a leader
+public record Timers(
+        RaftSettings.Elections elections,
+        Duration raftRetry,
+        DispatcherSettings dispatcher,
+        ReconnectPauses reconnects,
+        Duration roleRetry,
+        Duration leaderWait) {
+    /// The values for production; an election takes one or two seconds.
+    public static final Timers DEFAULT =
+            new Timers(
+                    RaftSettings.Elections.DEFAULT,
+                    RaftSettings.LONGEST_RETRY,
+                    DispatcherSettings.DEFAULT,
+                    ReconnectPauses.DEFAULT,
+                    Duration.ofSeconds(2),
+                    Duration.ofSeconds(10));
+
+    public Timers withElections(RaftSettings.Elections other) {
+        return new Timers(other, raftRetry, dispatcher, reconnects, roleRetry, leaderWait);
+    }
+
+    public Timers withLeaderWait(Duration other) {
+        return new Timers(elections, raftRetry, dispatcher, reconnects, roleRetry, other);
+    }
+}

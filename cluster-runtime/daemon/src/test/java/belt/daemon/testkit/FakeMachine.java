@@ -1,0 +1,257 @@
+package belt.daemon.testkit;
+
+import belt.agent.describe.NodeDescriber;
+import belt.agent.task.Executor;
+import belt.api.Message;
+import belt.core.Sha256;
+import belt.daemon.NodeHost;
+import belt.daemon.TlsFacts;
+import belt.daemon.api.DaemonNetworks;
+import belt.daemon.config.BuildVersion;
+import belt.daemon.config.OwnAddresses;
+import belt.daemon.membership.ClusterNode;
+import belt.http.swarm.ClusterNetworks;
+import belt.model.EngineDescription;
+import belt.model.Location;
+import belt.model.Network;
+import belt.model.NodeDescription;
+import belt.model.NodeId;
+import belt.model.Platform;
+import belt.model.Resources;
+import belt.overlay.diagnosis.NodeDiagnosis;
+import belt.pki.CurrentIdentity;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// The machine under a {@link TestNode}: what it reports, and a kernel that accepts every network. A change takes effect at
+/// the next start of beltd, unless its method says otherwise.
+public final class FakeMachine {
+    private static final Platform PLATFORM = new Platform("x86_64", "linux");
+    private static final int MTU = 1500;
+
+    private final String name;
+    private final FakeExecutor executor;
+    private final AtomicInteger networkRemovals = new AtomicInteger();
+    private volatile String version = BuildVersion.text();
+    private volatile List<String> features = NodeDescriber.ON_NETWORKS;
+    private volatile Resources resources = new Resources(2_000_000_000L, 1L << 30, 0, List.of());
+    private volatile List<String> labels = List.of();
+    private volatile List<String> routes = List.of();
+    private volatile Location location = Location.DEFAULT;
+    private volatile String engineSocket = "";
+    private volatile String engineVersion = "20.10.24";
+    private volatile String engineProblem = "";
+    private volatile Function<Network, String> engineNetworks =
+            network -> "engine-" + network.spec().name();
+    private volatile Runnable changed = () -> {};
+
+    FakeMachine(String name, FakeExecutor executor) {
+        this.name = name;
+        this.executor = executor;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /// Of its beltd, with the commit if there is to be one: `0.2.0+d35f5234`.
+    public FakeMachine version(String other) {
+        version = other;
+        return this;
+    }
+
+    /// Those that its beltd claims, of {@link NodeDescription}; all unless set.
+    public FakeMachine features(List<String> other) {
+        features = List.copyOf(other);
+        return this;
+    }
+
+    /// Two processors and 1 GiB unless set.
+    public FakeMachine resources(long nanoCpus, long memoryBytes) {
+        resources = new Resources(nanoCpus, memoryBytes, 0, List.of());
+        return this;
+    }
+
+    /// Engine labels, `key=value`.
+    public FakeMachine labels(List<String> other) {
+        labels = List.copyOf(other);
+        return this;
+    }
+
+    /// The address ranges that it has routes to.
+    public FakeMachine routes(List<String> other) {
+        routes = List.copyOf(other);
+        return this;
+    }
+
+    public FakeMachine location(Location other) {
+        location = other;
+        return this;
+    }
+
+    /// The engine to which the API passes what is not the cluster's; none unless set. Tasks never reach it.
+    public FakeMachine engineSocket(Path socket) {
+        engineSocket = socket.toString();
+        return this;
+    }
+
+    /// Makes a cluster's network in that engine and returns its id there; unless set it makes nothing and returns
+    /// `engine-NAME`.
+    public FakeMachine engineNetworks(Function<Network, String> other) {
+        engineNetworks = other;
+        return this;
+    }
+
+    /// Reported at once; empty for no engine.
+    public FakeMachine engineVersion(String other) {
+        engineVersion = other;
+        changed.run();
+        return this;
+    }
+
+    /// Why its engine counts as dead, reported at once; empty when it answers again.
+    public FakeMachine engineProblem(String why) {
+        engineProblem = why;
+        changed.run();
+        return this;
+    }
+
+    /// How often beltd has taken the cluster's networks out of the kernel.
+    public int networkRemovals() {
+        return networkRemovals.get();
+    }
+
+    List<String> labels() {
+        return labels;
+    }
+
+    Location location() {
+        return location;
+    }
+
+    String engineSocket() {
+        return engineSocket;
+    }
+
+    FakeExecutor executor() {
+        return executor;
+    }
+
+    NodeHost open(OwnAddresses addresses, CurrentIdentity identity) {
+        return new Opened(addresses, new TlsFacts(identity));
+    }
+
+    /// The machine as one run of beltd has it.
+    private final class Opened implements NodeHost {
+        private final OwnAddresses addresses;
+        private final TlsFacts tls;
+        private final FakeKernel kernel;
+        private final String ownVersion = version;
+        private final List<String> ownFeatures = features;
+        private final Resources ownResources = resources;
+        private final List<String> ownRoutes = routes;
+        private final Map<String, String> engineLabels =
+                labels.stream()
+                        .map(each -> each.split("=", 2))
+                        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+        private final String tunnelKey =
+                Base64.getEncoder()
+                        .encodeToString(Sha256.digest(name.getBytes(StandardCharsets.UTF_8)));
+
+        Opened(OwnAddresses addresses, TlsFacts tls) {
+            this.addresses = addresses;
+            this.tls = tls;
+            this.kernel = new FakeKernel(addresses.dataPath(), engineNetworks);
+        }
+
+        @Override
+        public NodeDescription description() {
+            var engine = new EngineDescription(engineVersion, engineLabels, List.of());
+            String problem = engineProblem;
+            return new NodeDescription(
+                            name,
+                            PLATFORM,
+                            ownResources,
+                            problem.isEmpty() ? engine : engine.dead(problem),
+                            tls.get(),
+                            ownVersion,
+                            ownFeatures,
+                            ownRoutes)
+                    .withDataPath(addresses.ownDataPath())
+                    .withTunnelKey(
+                            ownFeatures.contains(NodeDescription.ENCRYPTION) ? tunnelKey : "")
+                    .withLink(
+                            addresses.location(),
+                            ownFeatures.contains(NodeDescription.SITES) ? MTU : 0);
+        }
+
+        @Override
+        public void start(Runnable listener) {
+            changed = listener;
+        }
+
+        @Override
+        public void heartbeat(Duration period) {}
+
+        @Override
+        public String hostname() {
+            return name;
+        }
+
+        @Override
+        public Platform platform() {
+            return PLATFORM;
+        }
+
+        @Override
+        public Executor executor(NodeId id) {
+            return executor;
+        }
+
+        @Override
+        public CompletableFuture<Void> networks(Message.NetworkUpdate update) {
+            kernel.apply(update);
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public void leaveNetworks() {
+            networkRemovals.incrementAndGet();
+        }
+
+        @Override
+        public Consumer<Message.IngressTable> forwarder() {
+            return _ -> {};
+        }
+
+        @Override
+        public List<String> usedRanges() {
+            return ownRoutes;
+        }
+
+        @Override
+        public Optional<NodeDiagnosis> diagnosis() {
+            return Optional.empty();
+        }
+
+        @Override
+        public ClusterNetworks containerNetworks(ClusterNode node) {
+            return engineSocket.isEmpty() ? ClusterNetworks.NONE : new DaemonNetworks(kernel, node);
+        }
+
+        @Override
+        public void close() {
+            changed = () -> {};
+        }
+    }
+}
