@@ -12,11 +12,15 @@ import belt.net.Cidr;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The network namespaces of the cluster's networks on this node, one each: a bridge with the gateways' addresses, and
 /// a VXLAN device whose frames are sent from the node's own namespace. They are mounted below `/run/netns`, so they
@@ -35,6 +39,9 @@ public final class NetworkNamespaces {
     }
 
     static final Path MOUNTS = Path.of("/run/netns");
+    private static final Logger LOG = LoggerFactory.getLogger(NetworkNamespaces.class);
+    private static final String GATHER_FILE = "/sys/class/net/vx0/gro_flush_timeout";
+    private static final Duration GATHER_TIME = Duration.of(100, ChronoUnit.MICROS);
     private static final List<String> SETTINGS =
             List.of(
                     "net.ipv4.ip_forward=1",
@@ -87,6 +94,9 @@ public final class NetworkNamespaces {
                         " " + gateways(delivery))) {
             addVxlan(delivery, place); // interrupts connections
         }
+        if (delivery.severalSites()) {
+            gatherSegments(place);
+        }
         addBridge(delivery, place, signature, links);
         return true;
     }
@@ -131,7 +141,7 @@ public final class NetworkNamespaces {
         return sender(delivery)
                 + " mtu "
                 + NetworkMtu.of(delivery, host)
-                + " "
+                + (delivery.severalSites() ? " sites " : " ")
                 + gateways(delivery);
     }
 
@@ -209,6 +219,20 @@ public final class NetworkNamespaces {
                                 + " nolearning proxy local "
                                 + host.address(),
                         "link set dev " + passing + " netns " + place + " name vx0"));
+    }
+
+    /// A tunnel delivers its packets one by one. The VXLAN device waits a moment for more segments of a TCP stream and
+    /// passes them on as one, which saves work in the bridge and most acknowledgements. The last segment of a write and
+    /// all other packets do not wait. Only sysfs has this setting, and `ip netns exec` mounts the namespace's own.
+    private static void gatherSegments(String place) throws InterruptedException {
+        Command.Result result =
+                Command.of("ip", "netns", "exec", place, "tee", GATHER_FILE)
+                        .withStdin(Long.toString(GATHER_TIME.toNanos()))
+                        .run();
+        if (!result.succeeded()) {
+            LOG.warn(
+                    "streams from other sites into {} are slower: {}", place, result.err().strip());
+        }
     }
 
     private void addBridge(

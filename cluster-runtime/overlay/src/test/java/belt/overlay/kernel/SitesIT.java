@@ -102,6 +102,22 @@ class SitesIT {
     }
 
     @Test
+    void segmentsOfAStreamReachAContainerTogether() throws Exception {
+        TwoSites.filter(
+                second,
+                """
+                table ip watch {
+                    chain in { type filter hook input priority 0; meta length > 1500 counter; }
+                }
+                """);
+        try (Socket socket = Lab.connect(first, IN_OFFICE, 7)) {
+            Lab.exchange(socket, 4 << 20);
+        }
+        assertThat(Lab.command(second, "nft", "list", "table", "ip", "watch").output())
+                .containsPattern("packets [1-9]");
+    }
+
+    @Test
     void containersTalkBothWaysAndOnlyWireGuardLeavesASite() throws Exception {
         assertThat(Lab.ask(second, IN_CLOUD, 80)).isEqualTo("c1 " + IN_OFFICE);
         assertThat(Lab.askUdp(first, IN_OFFICE, 80)).isEqualTo("c2 " + IN_CLOUD);
