@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,7 +120,7 @@ final class Lab {
     }
 
     /// Runs a TCP server in a container that discards all input.
-    void sink(String container, int port, LongAdder received) throws InterruptedException {
+    void sink(String container, int port) throws InterruptedException {
         ServerSocket server = in(container, () -> new ServerSocket(port));
         servers.add(server);
         Thread.ofVirtual()
@@ -129,7 +128,7 @@ final class Lab {
                     while (!server.isClosed()) {
                         try {
                             Socket client = server.accept();
-                            Thread.ofVirtual().start(() -> take(client, received));
+                            Thread.ofVirtual().start(() -> discard(client));
                         } catch (IOException e) {
                             LOG.debug("{} stopped accepting clients", container, e);
                         }
@@ -137,12 +136,11 @@ final class Lab {
                 });
     }
 
-    private static void take(Socket client, LongAdder received) {
+    private static void discard(Socket client) {
         var buffer = new byte[1 << 18];
         try (client) {
             int count = client.getInputStream().read(buffer);
             while (count >= 0) {
-                received.add(count);
                 count = client.getInputStream().read(buffer);
             }
         } catch (IOException e) {

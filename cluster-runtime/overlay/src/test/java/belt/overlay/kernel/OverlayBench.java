@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
 
 /// Measures the overhead of the cluster's networks, on two nodes in namespaces of this machine: `dev/bench/overlay`.
 /// Each number is compared with that of a manually configured overlay on the same nodes, or of the tasks' own
@@ -34,21 +33,21 @@ public final class OverlayBench {
     private static final int ECHO = 7;
     private static final int SINK = 9;
     private static final int ANSWER = 80;
-    private static final long ROUND_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final int PINGS = 5000;
+    private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int PINGS = 200;
+    private static final int WARM_UP_ROUNDS = 5;
     private static final int CHANGES = 30;
 
     private final int rounds;
-    private final LongAdder received = new LongAdder();
     private boolean missed;
 
     private OverlayBench(int rounds) {
         this.rounds = rounds;
     }
 
-    /// @param arguments number of rounds; default 7
+    /// @param arguments number of rounds; default 81
     public static void main(String[] arguments) throws Exception {
-        var bench = new OverlayBench(arguments.length > 0 ? Integer.parseInt(arguments[0]) : 7);
+        var bench = new OverlayBench(arguments.length > 0 ? Integer.parseInt(arguments[0]) : 81);
         var cluster = new TwoNodes();
         try {
             bench.withinASite(cluster);
@@ -75,7 +74,7 @@ public final class OverlayBench {
         String first = cluster.byHand(1, "10.77.0.1");
         String second = cluster.byHand(2, BY_HAND);
         for (String server : List.of(second, cluster.at("s21"))) {
-            cluster.lab.sink(server, SINK, received);
+            cluster.lab.sink(server, SINK);
         }
         cluster.lab.echo(second, ECHO);
         compare("TCP, MB/s", this::megabytes, cluster.at("s11"), OURS, first, BY_HAND, 0.9);
@@ -106,7 +105,8 @@ public final class OverlayBench {
         missed |= many > 100;
     }
 
-    /// Beside a bare WireGuard tunnel between the same nodes, without containers and VXLAN.
+    /// Beside containers that are routed through a hand-made WireGuard tunnel between the same nodes, without VXLAN, and
+    /// beside that tunnel alone.
     private void betweenSites(TwoSites sites) throws Exception {
         Network shop = Tables.network(Tables.SHOP, 4097, false, "10.50.0.0/24");
         sites.tell(
@@ -116,20 +116,27 @@ public final class OverlayBench {
                         TwoSites.endpoint(shop, sites.cloud, OURS)),
                 1500);
         String client = sites.container("c1", shop, sites.office, "10.50.0.11");
-        sites.lab.sink(sites.container("c2", shop, sites.cloud, OURS), SINK, received);
+        sites.lab.sink(sites.container("c2", shop, sites.cloud, OURS), SINK);
         sites.tunnelByHand(BY_HAND, "10.77.0.1");
-        sites.lab.sink(sites.cloud.namespace(), SINK, received);
-        sites.lab.echo(sites.cloud.namespace(), ECHO);
+        String first = sites.containerByHand(sites.office);
+        String second = sites.containerByHand(sites.cloud);
+        for (String server : List.of(second, sites.cloud.namespace())) {
+            sites.lab.sink(server, SINK);
+            sites.lab.echo(server, ECHO);
+        }
+        String routed = TwoSites.addressByHand(sites.cloud);
         String node = sites.office.namespace();
-        compare("TCP between sites, MB/s", this::megabytes, client, OURS, node, BY_HAND, 0.9);
+        compare("between sites, MB/s", this::megabytes, client, OURS, first, routed, 0.9);
+        compare("between sites, round trips/s", this::roundTrips, client, OURS, first, routed, 0.9);
+        compare("beside the bare tunnel, MB/s", this::megabytes, client, OURS, node, BY_HAND, 0);
         compare(
-                "TCP between sites, round trips/s",
+                "beside the bare tunnel, round trips/s",
                 this::roundTrips,
                 client,
                 OURS,
                 node,
                 BY_HAND,
-                0.9);
+                0);
     }
 
     private void besideDocker(TwoNodes cluster) throws Exception {
@@ -139,7 +146,7 @@ public final class OverlayBench {
         }
         var docker = new DockerOverlay(cluster.nodes);
         try {
-            cluster.lab.sink(docker.at(2), SINK, received);
+            cluster.lab.sink(docker.at(2), SINK);
             cluster.lab.echo(docker.at(2), ECHO);
             String from = docker.at(1);
             String to = docker.address(2);
@@ -164,7 +171,10 @@ public final class OverlayBench {
         }
     }
 
-    /// Measures both variants alternately, and compares the medians of their rounds.
+    /// Measures both variants in many short rounds, in changing order. A virtual machine's speed changes from second to
+    /// second, so only the two figures of one round are compared; the result is the median of these ratios.
+    ///
+    /// @param bound 0 for a figure that is only shown
     private void compare(
             String what,
             Measure measure,
@@ -176,17 +186,30 @@ public final class OverlayBench {
             throws Exception {
         var ours = new double[rounds];
         var others = new double[rounds];
-        measure.of(ourClient, ourServer); // warm-up
-        measure.of(client, server);
-        for (int i = 0; i < rounds; i++) {
-            ours[i] = measure.of(ourClient, ourServer);
-            others[i] = measure.of(client, server);
+        var ratios = new double[rounds];
+        for (int i = 0; i < WARM_UP_ROUNDS; i++) {
+            measure.of(ourClient, ourServer);
+            measure.of(client, server);
         }
-        double ratio = median(ours) / median(others);
+        for (int i = 0; i < rounds; i++) {
+            if (i % 2 == 0) {
+                ours[i] = measure.of(ourClient, ourServer);
+                others[i] = measure.of(client, server);
+            } else {
+                others[i] = measure.of(client, server);
+                ours[i] = measure.of(ourClient, ourServer);
+            }
+            ratios[i] = ours[i] / others[i];
+        }
+        double ratio = median(ratios);
         missed |= ratio < bound;
         System.out.printf(
-                "%s: %.0f to %s, %.0f to %s, ratio %.2f (bound %.2f)%n",
-                what, median(ours), ourServer, median(others), server, ratio, bound);
+                "%s: %.0f beside %.0f, ratio %.3f%s%n",
+                what,
+                median(ours),
+                median(others),
+                ratio,
+                bound > 0 ? " (bound %.2f)".formatted(bound) : "");
     }
 
     private static double median(double[] values) {
@@ -195,16 +218,20 @@ public final class OverlayBench {
         return sorted[sorted.length / 2];
     }
 
+    /// Until the last byte has arrived, so that nothing of one round is under way in the next.
     private double megabytes(String from, String to) throws Exception {
         try (Socket socket = Lab.connect(from, to, SINK)) {
             OutputStream out = socket.getOutputStream();
             var block = new byte[1 << 18];
-            received.reset();
+            long sent = 0;
             long start = System.nanoTime();
             while (System.nanoTime() - start < ROUND_NANOS) {
                 out.write(block);
+                sent += block.length;
             }
-            return received.sum() * 1e3 / (System.nanoTime() - start);
+            socket.shutdownOutput();
+            socket.getInputStream().readAllBytes();
+            return sent * 1e3 / (System.nanoTime() - start);
         }
     }
 

@@ -200,6 +200,39 @@ final class TwoSites {
         }
     }
 
+    /// A container that is routed through {@link #tunnelByHand}: no bridge, no VXLAN, no isolation.
+    String containerByHand(Node node) throws InterruptedException {
+        String container = lab.add("box" + node.number());
+        String gateway = "10.78." + node.number() + ".1";
+        Lab.batch(
+                node.namespace(),
+                "link add name box mtu 1420 type veth peer name eth0 mtu 1420 netns " + container,
+                "addr add " + gateway + "/24 dev box",
+                "link set dev box up",
+                "route add 10.78.0.0/16 dev " + node.namespace() + "h");
+        Lab.batch(
+                container,
+                "addr add " + addressByHand(node) + "/24 dev eth0",
+                "link set dev eth0 up",
+                "route add default via " + gateway);
+        Lab.command(node.namespace(), "sysctl", "-qw", "net.ipv4.ip_forward=1").output();
+        Lab.command(
+                        node.namespace(),
+                        "iptables",
+                        "-A",
+                        "FORWARD",
+                        "-s",
+                        "10.78.0.0/16",
+                        "-j",
+                        "ACCEPT")
+                .output();
+        return container;
+    }
+
+    static String addressByHand(Node node) {
+        return "10.78." + node.number() + ".2";
+    }
+
     void remove() throws Exception {
         try {
             for (KernelNetworks each : kernels) {
