@@ -22,18 +22,38 @@ if [ -z "$mvn" ]; then
     exit 1
 fi
 
-# What ./belt built was not checked by the compiler's plugins, and Maven would take it for up to date.
-checked=
+# What a quick build compiled was not checked by the compiler's plugins, and Maven would take it for up to date.
+compiles= quick= tests= whole=1
 for word; do
     case $word in
-    -Dbelt.quick*) checked= && break ;;
-    *compile | *test | *package | verify | install | deploy) checked=1 ;;
+    -Dbelt.quick=tests) quick=tests ;;
+    -Dbelt.quick*) quick=program ;;
+    -Dtest=* | -Dit.test=* | -Dbelt.full) whole= ;;
+    -*) ;;
+    test | verify) compiles=1 tests=$word ;;
+    *compile | *test | *package | install | deploy) compiles=1 ;;
     esac
 done
-if [ -n "$checked" ] && [ -f "$root/cli/target/quick" ]; then
-    find "$root" -path '*/target/classes' -prune -exec rm -rf {} +
+if [ -n "$compiles" ] && [ -n "$quick" ]; then
+    mkdir -p "$root/cli/target"
+    : >"$root/cli/target/quick"
+elif [ -n "$compiles" ] && [ -f "$root/cli/target/quick" ]; then
+    find "$root" \( -path '*/target/classes' -o -path '*/target/test-classes' \) -prune -exec rm -rf {} +
     rm -f "$root/cli/target/quick"
 fi
 # The optimising compiler would take nearly half of a build's processor time, and not win it back.
 export MAVEN_OPTS="${MAVEN_OPTS:--XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC}"
-exec "$mvn" "$@"
+[ -n "$tests" ] && [ "$quick" != program ] || exec "$mvn" "$@"
+
+mkdir -p "$root/target"
+: >"$root/target/tests-began"
+code=0 report=0
+"$mvn" "$@" || code=$?
+"$jdk/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "$root/dev/TestReport.java" "$root" "$root/target/tests-began" || report=$?
+if [ "$report" = 3 ]; then
+    echo "to install dev/packages.txt and skip nothing:  sudo .ci/run"
+    [ -n "${BELT_SKIP_NOTHING:-}" ] || report=0
+fi
+[ "$tests$whole" != verify1 ] || echo "left out for their time: more clusters, fault schedules, outside clients, benches:  sudo dev/check --full"
+[ "$code" != 0 ] || code=$report
+exit "$code"

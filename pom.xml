@@ -55,6 +55,10 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <belt.surefire.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes=</belt.surefire.jvm>
 
+    <!-- the tests' tag "full" marks what verify leaves out -->
+    <excludedGroups>full</excludedGroups>
+    <belt.coverage.agent/>
+
     <version.archunit>1.5.0</version.archunit>
     <version.assertj>3.27.6</version.assertj>
     <version.aws>2.52.0</version.aws>
@@ -203,6 +207,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
+        <plugin><groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.16</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -239,7 +244,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.3</version>
           <configuration>
-            <argLine>${belt.surefire.jvm}</argLine>
+            <argLine>${belt.surefire.jvm} @{belt.coverage.agent}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <useModulePath>false</useModulePath>
@@ -393,14 +398,13 @@
   </build>
 
   <profiles>
-    <!-- what ./belt builds itself with: everything that runs, none of the checks -->
+    <!-- none of the checks; with the value "tests" the tests are compiled and run -->
     <profile>
       <id>quick</id>
       <activation>
         <property><name>belt.quick</name></property>
       </activation>
       <properties>
-        <skipTests>true</skipTests>
         <spotless.check.skip>true</spotless.check.skip>
         <checkstyle.skip>true</checkstyle.skip>
         <enforcer.skip>true</enforcer.skip>
@@ -420,12 +424,98 @@
                 </compilerArgs>
                 <annotationProcessorPaths combine.self="override"/>
               </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <!-- what ./belt builds itself with -->
+    <profile>
+      <id>program</id>
+      <activation>
+        <property><name>belt.quick</name><value>true</value></property>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
               <executions>
                 <execution><id>default-testCompile</id><phase>none</phase></execution>
               </executions>
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <id>full</id>
+      <activation>
+        <property><name>belt.full</name></property>
+      </activation>
+      <properties>
+        <groups>full</groups>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <!-- a test that is named runs, whatever its tier -->
+    <profile>
+      <id>named-test</id>
+      <activation>
+        <property><name>test</name></property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-integration-test</id>
+      <activation>
+        <property><name>it.test</name></property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration><skipTests>true</skipTests></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>coverage</id>
+      <activation>
+        <property><name>belt.coverage</name></property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <configuration>
+              <propertyName>belt.coverage.agent</propertyName>
+              <includes><include>belt/**</include></includes>
+              <destFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</destFile>
+              <dataFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</dataFile>
+            </configuration>
+            <executions>
+              <execution><goals><goal>prepare-agent</goal></goals></execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
   </profiles>

@@ -31,15 +31,8 @@
         <configuration>
           <jvm>${project.basedir}/isolated/bin/java</jvm>
           <environmentVariables><BUILD_JDK>${java.home}</BUILD_JDK></environmentVariables>
-          <forkCount>2</forkCount>
           <reuseForks>false</reuseForks>
           <runOrder>alphabetical</runOrder>
-          <!-- run by dev/more-tests -->
-          <excludes>
-            <exclude>**/DigitalOceanIT.java</exclude>
-            <exclude>**/Ec2IT.java</exclude>
-            <exclude>**/QuickstartIT.java</exclude>
-          </excludes>
         </configuration>
       </plugin>
     </plugins>

@@ -187,11 +187,11 @@ class NodeProvisionerIT {
                                 });
         assertThat(answered).isTrue();
         assertThat(page[0]).startsWith("hello from task web.1 on node p1\ncontainer ");
-        long began = System.nanoTime();
-        text(session, "docker stop -t 30 hello1 && docker rm hello1");
-        assertThat(Duration.ofNanos(System.nanoTime() - began))
+        text(session, "docker stop -t 30 hello1");
+        assertThat(text(session, "docker inspect -f '{{.State.ExitCode}}' hello1").strip())
                 .as("it ends on SIGTERM, and is not killed at the limit")
-                .isLessThan(Duration.ofSeconds(30));
+                .isIn("0", "143");
+        text(session, "docker rm hello1");
     }
 
     private static String page(SshSession session) {

@@ -16,12 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Three managers in three processes, with the defaults of a daemon, killed with SIGKILL.
 @Timeout(120)
+@Tag("full")
 class FailoverIT {
     @TempDir Path directory;
     private final String cluster = RandomId.next();

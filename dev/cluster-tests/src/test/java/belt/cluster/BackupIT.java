@@ -3,10 +3,12 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `belt cluster backup` and `restore`, from one cluster's machine to another's at another address.
+@Tag("full")
 class BackupIT {
     private static final String PHRASE =
             "PHRASE='correct horse' BELT_BACKUP_PASSPHRASE=env:PHRASE ";

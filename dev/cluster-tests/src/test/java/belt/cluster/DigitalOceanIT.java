@@ -6,9 +6,11 @@ import belt.cluster.cloud.Capture;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A cluster at the fake DigitalOcean, with a worker that has joined by its user data. Run by `dev/more-tests`.
+@Tag("full")
 class DigitalOceanIT extends CloudClusterContract {
     @Override
     String machines() {

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A cluster at the fake EC2. Run by `dev/more-tests`.
+@Tag("full")
 class Ec2IT extends CloudClusterContract {
     @Override
     String machines() {

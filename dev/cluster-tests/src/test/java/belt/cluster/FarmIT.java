@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Many machines at once, of which some fail: `dev/bench/farm` with few.
+@Tag("full")
 final class FarmIT {
     private static final List<String> TOLD =
             List.of(

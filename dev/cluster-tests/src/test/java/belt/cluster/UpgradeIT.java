@@ -7,11 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +22,6 @@ class UpgradeIT {
     /// `-Dbelt.released=daee63d` starts from the release before.
     private static final String RELEASED = System.getProperty("belt.released", LAST);
 
-    private static final Path CLONE = Operator.CLONE.resolve("target/released");
     private static final String INGRESS_ROUTES = "ip route show table main root 10.0.0.0/16";
     private static final String VERSION = "0.2.0";
     private static final Path BUNDLES =
@@ -42,28 +39,6 @@ class UpgradeIT {
         before = HostState.now();
     }
 
-    /// None in a clone without the released commit, such as one of `git clone --depth 1`.
-    @TestFactory
-    Stream<DynamicTest> upgrades() throws Exception {
-        boolean known =
-                operator.run(
-                                        List.of(
-                                                "git",
-                                                "-C",
-                                                Operator.CLONE.toString(),
-                                                "cat-file",
-                                                "-e",
-                                                RELEASED + "^{commit}"))
-                                .code()
-                        == 0;
-        return known
-                ? Stream.of(
-                        DynamicTest.dynamicTest(
-                                "the service answers all the while",
-                                this::upgradesWhileTheServiceAnswers))
-                : Stream.empty();
-    }
-
     private void makeAClusterWithTheReleasedBelt() throws Exception {
         operator.file(
                 "demo.yaml",
@@ -78,23 +53,30 @@ class UpgradeIT {
                 """);
         // Maven may have to fetch libraries
         String network = System.getenv().getOrDefault("HOST_NETWORK", "/proc/self/ns/net");
-        operator.run(
-                        List.of(
-                                "nsenter",
-                                "--net=" + network,
-                                Operator.CLONE.resolve("dev/released").toString(),
-                                RELEASED))
-                .succeeds();
-        new Operator(CLONE, operator.folder()).belt("up", "-y", "demo.yaml").succeeds();
+        String released =
+                operator.run(
+                                List.of(
+                                        "nsenter",
+                                        "--net=" + network,
+                                        Operator.CLONE.resolve("dev/released").toString(),
+                                        RELEASED))
+                        .succeeds()
+                        .out()
+                        .strip();
+        new Operator(Path.of(released), operator.folder()).belt("up", "-y", "demo.yaml").succeeds();
     }
 
     @AfterAll
     void cleanUp() throws Exception {
+        if (operator == null) {
+            return; // skipped
+        }
         operator.belt("down", "-y", "--accept-risk", "data-loss", "demo.yaml");
         Operator.eventually("nothing is left", () -> HostState.leftSince(before).isEmpty());
     }
 
-    private void upgradesWhileTheServiceAnswers() throws Exception {
+    @Test
+    void upgradesWhileTheServiceAnswers() throws Exception {
         makeAClusterWithTheReleasedBelt();
         // as the manual says for slow machines: the released leader waits for no restart
         operator.belt("docker", "swarm", "update", "--dispatcher-heartbeat", "20s").succeeds();

@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.spi.ToolProvider;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Bundles travel between local machines, each with a network of its own.
+@Tag("full")
 class NeighbourCarrierIT {
     private static final String FILES =
             "cd /opt/belt/1.2 && find . -type f ! -name .sha256 -printf '%p %m %Ts\\n' | sort"

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests repairs after changes by others, and that a restart changes nothing.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class KernelRepairIT {
     private TwoNodes cluster;
     private String shop = "";

@@ -17,12 +17,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// belt is killed at many points; the next create completes the work, the next delete leaves nothing behind.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("full")
 class LocalCrashIT {
     /// Shared by all tests, so that the base is created only once.
     @TempDir static Path folder;
