@@ -16,7 +16,8 @@ class BackupIT {
     @Test
     void aMachineOfTheSameNameTakesThePlaceOfTheLostOne(@TempDir Path folder) throws Exception {
         Needs.assumeMet();
-        var sh = new Terminal(folder);
+        var sh = new Terminal();
+        sh.open(new Operator(Operator.CLONE, folder));
         sh.ok("belt cluster new --driver local lost; belt cluster new --driver local new");
         try {
             sh.ok(

@@ -2,15 +2,10 @@ package belt.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /// The cluster moves to a CA made with OpenSSL, to one whose key only a CFSSL server has, and back.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class CaChecks {
     private final Terminal sh;
 
@@ -18,8 +13,12 @@ abstract class CaChecks {
         this.sh = sh;
     }
 
+    @BeforeEach
+    void needCluster() throws InterruptedException {
+        sh.needCluster(3);
+    }
+
     @Test
-    @Order(1)
     void aCaOfOnesOwnIsCheckedAndThenUsed() throws Exception {
         sh.ok(
                 """
@@ -41,7 +40,6 @@ abstract class CaChecks {
     }
 
     @Test
-    @Order(2)
     void anExternalCaSignsAndCertifiesItsSuccessor() throws Exception {
         String host = sh.ssh("node1", "echo ${SSH_CLIENT%% *}");
         sh.ok(
@@ -50,7 +48,7 @@ abstract class CaChecks {
                 openssl req -x509 -key external.key -subj /CN=external -days 3000 -out external.pem
                 openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=cfssl -CA external.pem -CAkey external.key \\
                     -addext subjectAltName=IP:HOST -keyout server.key -out server.pem
-                cat own.pem external.pem >clients.pem
+                docker swarm ca | cat - external.pem >clients.pem
                 echo '{"signing": {
                   "default": {"expiry": "720h", "usages": ["digital signature", "server auth", "client auth"]},
                   "profiles": {"web": {"expiry": "720h", "usages": ["digital signature", "server auth"]},
@@ -69,10 +67,12 @@ abstract class CaChecks {
             sh.ok(rotate);
             assertThat(issuer()).contains("CN = external");
             String token = sh.ok("docker swarm join-token -q worker");
+            sh.ok("docker node update --label-add x=1 node4");
             sh.ok("on node4 swarm leave; belt join --no-probe node4");
             assertThat(sh.ok("docker node inspect -f '{{.Spec.Labels}}' node4"))
                     .as("it is the same node")
                     .isEqualTo("map[x:1]");
+            sh.ok("docker node update --label-rm x node4");
 
             cfssl.kill();
             sh.ok("docker node promote node4");

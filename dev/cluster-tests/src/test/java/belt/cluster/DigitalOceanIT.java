@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A cluster at the fake DigitalOcean, with a worker that has joined by its user data. Run by `dev/more-tests`.
+/// A cluster at the fake DigitalOcean, with a worker that has joined by its user data.
 @Tag("full")
 class DigitalOceanIT extends CloudClusterContract {
     @Override

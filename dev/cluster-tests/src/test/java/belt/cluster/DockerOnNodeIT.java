@@ -4,36 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
 
 /// The Docker API for users and programs of a node at `/var/run/docker.sock`. The node runs systemd, as most servers
-/// do, and is added by its address. The steps build on each other.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/// do, and is added by its address.
 @Tag("full")
-class DockerOnNodeIT {
-    private Operator operator;
-    private HostState before;
-    private String address = "";
+class DockerOnNodeIT extends SharedCluster {
 
-    @BeforeAll
-    void makesANode(@TempDir Path folder) throws IOException, InterruptedException {
-        Needs.assumeMet();
-        operator = new Operator(Operator.CLONE, folder);
-        before = HostState.now();
+    @Override
+    void make() throws Exception {
         operator.belt("cluster", "new", "--driver", "local", "hosts").succeeds();
         operator.belt("-c", "hosts", "create", "--bare", "1gb", "h1", "--define", "init=systemd")
                 .succeeds();
-        address = operator.belt("-c", "hosts", "ip", "h1").succeeds().out().strip();
+        String address = operator.belt("-c", "hosts", "ip", "h1").succeeds().out().strip();
         operator.file(
                 "office.yaml",
                 """
@@ -46,14 +31,21 @@ class DockerOnNodeIT {
                       address: %s
                       ssh-key: %s
                 """
-                        .formatted(address, folder.resolve(".belt/hosts/id_ed25519")));
+                        .formatted(address, operator.folder().resolve(".belt/hosts/id_ed25519")));
         operator.belt("up", "-y", "office.yaml").succeeds();
+        onServer("tar -cf - -C / usr/bin/busybox | docker import - box");
+        onServer("docker run -d --name mine box /usr/bin/busybox sleep 100000");
+        onServer("docker service create --name web box /usr/bin/busybox sleep 100000");
     }
 
-    @AfterAll
-    void cleanUp() throws Exception {
-        operator.belt("-c", "hosts", "rm", "-y", "--accept-risk", "data-loss", "h1");
-        Operator.eventually("nothing is left", () -> HostState.leftSince(before).isEmpty());
+    @Override
+    void remove() throws Exception {
+        operator.belt("-c", "hosts", "rm", "-y", "--accept-risk", "data-loss", "h1").succeeds();
+    }
+
+    @Override
+    String portrait() {
+        return operator.portrait(List.of());
     }
 
     /// The output of a shell on the server, which has to succeed.
@@ -62,14 +54,10 @@ class DockerOnNodeIT {
     }
 
     @Test
-    @Order(1)
     void theClusterAnswersAndSoDoesTheEngine() throws Exception {
         assertThat(onServer("docker node ls --format '{{.Hostname}} {{.ManagerStatus}}'"))
                 .isEqualTo("s1 Leader");
         assertThat(onServer("docker swarm join-token -q worker")).startsWith("SWMTKN-1-");
-        onServer("tar -cf - -C / usr/bin/busybox | docker import - box");
-        onServer("docker run -d --name mine box /usr/bin/busybox sleep 100000");
-        onServer("docker service create --name web box /usr/bin/busybox sleep 100000");
         assertThat(onServer("docker ps --format '{{.Names}}' | cut -d. -f1 | sort"))
                 .isEqualTo("mine\nweb");
         assertThat(onServer("docker exec mine /usr/bin/busybox echo inside")).isEqualTo("inside");
@@ -78,7 +66,6 @@ class DockerOnNodeIT {
     }
 
     @Test
-    @Order(2)
     void restartingBeltdClosesNothing() throws Exception {
         // like a container that mounts the socket
         onServer("touch /tmp/mounted && mount --bind /var/run/docker.sock /tmp/mounted");
@@ -91,10 +78,10 @@ class DockerOnNodeIT {
                         onServer(
                                 "systemctl kill --kill-whom=main -s KILL beltd && docker -H unix:///tmp/mounted node ls -q"))
                 .isEqualTo(id);
+        onServer("umount /tmp/mounted");
     }
 
     @Test
-    @Order(3)
     void theEngineMayBeStartedAnew() throws Exception {
         onServer("systemctl restart docker && docker ps -q | wc -l | grep -x 2");
         onServer("systemctl stop docker; systemctl restart docker.socket; systemctl start docker");
@@ -105,7 +92,6 @@ class DockerOnNodeIT {
     }
 
     @Test
-    @Order(4)
     void withoutBeltdTheEngineAnswers() throws Exception {
         onServer("systemctl stop beltd");
         assertThat(onServer("timeout 60 docker ps -q | wc -l")).isEqualTo("2");
@@ -118,7 +104,6 @@ class DockerOnNodeIT {
     }
 
     @Test
-    @Order(5)
     void aNodeThatAnOlderBeltSetUpIsMoved() throws Exception {
         String containers = onServer("docker ps -q | sort");
         onServer("sed -i /^docker-socket/d /etc/belt/beltd.yaml && systemctl restart beltd");
@@ -138,7 +123,6 @@ class DockerOnNodeIT {
     }
 
     @Test
-    @Order(6)
     void anotherClusterDoesNotTakeIt() throws Exception {
         String file = Files.readString(operator.folder().resolve("office.yaml"));
         operator.file("second.yaml", file.replace("cluster: office", "cluster: second"));
@@ -150,7 +134,7 @@ class DockerOnNodeIT {
     }
 
     @Test
-    @Order(7)
+    @UsesItUp
     void aServerThatIsRemovedIsWhatItWas() throws Exception {
         operator.belt("-c", "office", "rm", "-y", "--accept-risk", "data-loss", "s1").succeeds();
         assertThat(onServer("docker ps --format '{{.Names}}'")).isEqualTo("mine");

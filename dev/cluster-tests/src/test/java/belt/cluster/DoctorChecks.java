@@ -5,17 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/// Faults on real nodes: `belt doctor` names the cause and no other, which also shows that the fault before is gone.
+/// Faults on real nodes: `belt doctor` names the cause and no other, and nothing once it is mended.
 /// Full tables and a kernel without VXLAN are in `DiagnosisTest`: local machines share these with their host.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class DoctorChecks {
     /// -Dbelt.healthy=20 for a long run.
@@ -28,7 +27,7 @@ abstract class DoctorChecks {
 
     /// @param inject a script for the node
     /// @param mend another one; empty if the node mends it on request, and every 30 s by itself
-    private record Fault(String name, String cause, String node, String inject, String mend) {
+    record Fault(String name, String cause, String node, String inject, String mend) {
         Fault(String name, String cause, String inject, String mend) {
             this(name, cause, "node4", inject, mend);
         }
@@ -98,13 +97,16 @@ abstract class DoctorChecks {
                             "a wrong address",
                             "address-missing",
                             STOP + dataPath("172.30.9.9") + START,
-                            ""),
+                            STOP + "rm " + ADDRESSES + START),
                     new Fault(
                             "the wrong interface",
                             "wrong-interface",
-                            "ip link add eth1 up type bridge; ip address add 172.30.9.9/24 dev eth1;"
+                            STOP
+                                    + dataPath("172.30.9.9")
+                                    + START
+                                    + "\nip link add eth1 up type bridge; ip address add 172.30.9.9/24 dev eth1;"
                                     + " sysctl net.ipv4.conf.eth0.arp_ignore=1 net.ipv4.conf.eth0.arp_announce=2",
-                            "ip link del eth1; rm " + ADDRESSES),
+                            STOP + "ip link del eth1; rm " + ADDRESSES + START),
                     new Fault(
                             "4789 taken",
                             "data-port-taken",
@@ -127,17 +129,23 @@ abstract class DoctorChecks {
                                         /opt/belt/current/bin/beltd
                                     """
                                     + START,
-                            "sed -i 2d /opt/belt/current/bin/beltd"),
-                    new Fault(
-                            "a cloned identity",
-                            "same-identity",
-                            STOP + "tar -xf /tmp/node3.tar -C /var/lib/belt" + START,
-                            "true"));
+                            STOP + "sed -i 2d /opt/belt/current/bin/beltd" + START));
 
     private final Terminal sh;
 
     DoctorChecks(Terminal sh) {
         this.sh = sh;
+    }
+
+    @BeforeEach
+    void needCluster() throws InterruptedException {
+        sh.needCluster(1);
+        sh.once(
+                "faults",
+                """
+                belt scp /usr/lib/*/faketime/libfaketime.so.1 node4:/tmp/faketime.so
+                belt exec 'node[1:3]' -- ip route replace 172.30.9.0/24 dev eth0 # where nobody answers
+                """);
     }
 
     private static String drop(String hook, String packets) {
@@ -153,7 +161,6 @@ abstract class DoctorChecks {
     }
 
     @Test
-    @Order(1)
     void aHealthyClusterIsHealthy() throws Exception {
         sh.awaitNodes();
         for (int i = 0; i < HEALTHY_RUNS; i++) {
@@ -162,7 +169,6 @@ abstract class DoctorChecks {
     }
 
     @Test
-    @Order(2)
     void aFullDiskIsFoundAfterBeltdHasEnded() throws Exception {
         sh.ssh("node4", STOP + "mount -t tmpfs -o size=1m tmpfs /var/lib/belt");
         try {
@@ -173,17 +179,28 @@ abstract class DoctorChecks {
         sh.awaitNodes();
     }
 
-    @TestFactory
-    @Order(3)
-    Stream<DynamicTest> eachFaultHasOneCause() {
+    static Stream<Named<Fault>> faults() {
+        return FAULTS.stream().map(each -> Named.of(each.name(), each));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("faults")
+    void eachFaultHasOneCause(Fault fault) throws InterruptedException {
+        check(fault);
+        sh.await("belt doctor", ".*healthy: 4 nodes");
+    }
+
+    @Test
+    @SharedCluster.UsesItUp
+    void aClonedIdentityIsFound() throws InterruptedException {
         sh.ok(
-                """
-                belt scp /usr/lib/*/faketime/libfaketime.so.1 node4:/tmp/faketime.so
-                belt ssh node3 -- tar -c -C /var/lib/belt certificates >node3.tar
-                belt scp node3.tar node4:/tmp/
-                belt exec 'node[1:3]' -- ip route replace 172.30.9.0/24 dev eth0 # where nobody answers
-                """);
-        return FAULTS.stream().map(each -> DynamicTest.dynamicTest(each.name(), () -> check(each)));
+                "belt ssh node3 -- tar -c -C /var/lib/belt certificates >node3.tar; belt scp node3.tar node4:/tmp/");
+        check(
+                new Fault(
+                        "a cloned identity",
+                        "same-identity",
+                        STOP + "tar -xf /tmp/node3.tar -C /var/lib/belt" + START,
+                        "true"));
     }
 
     private void check(Fault fault) throws InterruptedException {

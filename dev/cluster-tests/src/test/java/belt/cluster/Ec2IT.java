@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A cluster at the fake EC2. Run by `dev/more-tests`.
+/// A cluster at the fake EC2.
 @Tag("full")
 class Ec2IT extends CloudClusterContract {
     @Override

@@ -8,49 +8,30 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Docker Machine's commands on real machines: one created by `machine create`, and an existing one added by its
-/// address. The steps build on each other.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/// address.
 @Tag("full")
-class MachineVerbsIT {
+class MachineVerbsIT extends SharedCluster {
     private static final List<String> COLUMNS =
             List.of("NAME", "ACTIVE", "DRIVER", "STATE", "URL", "SWARM", "DOCKER", "ERRORS");
 
-    private Operator operator;
-    private HostState before;
-    private Path folder;
+    /// What `machine create` has printed.
+    private String created = "";
+
     private String address = "";
 
-    @BeforeAll
-    void needs(@TempDir Path made) throws IOException, InterruptedException {
-        Needs.assumeMet();
-        folder = made;
-        operator = new Operator(Operator.CLONE, folder);
-        before = HostState.now();
+    @Override
+    List<String> programs() {
+        return List.of("rsync", "sshfs");
     }
 
-    @AfterAll
-    void cleanUp() throws Exception {
-        operator.belt("machine", "rm", "-f", "m1", "m2");
-        operator.belt("-c", "hosts", "machine", "rm", "-f", "h1");
-        Operator.eventually("nothing is left", () -> HostState.leftSince(before).isEmpty());
-    }
-
-    @Test
-    @Order(1)
-    void aMachineIsMadeWithDockerMachinesFlags() throws Exception {
-        String out =
+    @Override
+    void make() throws Exception {
+        created =
                 ok(
                         "create",
                         "-d",
@@ -64,7 +45,30 @@ class MachineVerbsIT {
                         "--tls-san",
                         "m1.example",
                         "m1");
-        assertThat(out.lines())
+        address = ok("ip", "m1").strip();
+    }
+
+    @Override
+    void remove() throws Exception {
+        operator.belt("machine", "rm", "-f", "m1", "m2");
+        operator.belt("-c", "hosts", "machine", "rm", "-f", "h1");
+    }
+
+    @Override
+    String portrait() {
+        return operator.portrait(List.of("m1"));
+    }
+
+    @BeforeEach
+    void makeFiles() throws IOException {
+        operator.file("one", "first\n");
+        Files.createDirectories(operator.folder().resolve("tree/below"));
+        operator.file("tree/below/leaf", "green\n");
+    }
+
+    @Test
+    void aMachineIsMadeWithDockerMachinesFlags() throws Exception {
+        assertThat(created.lines())
                 .containsExactly(
                         "Running pre-create checks...",
                         "Creating machine...",
@@ -73,7 +77,6 @@ class MachineVerbsIT {
                         "Checking connection to Docker...",
                         "Docker is up and running!",
                         "To see how to connect your Docker Client to the Docker Engine running on this virtual machine, run: belt machine env m1");
-        address = ok("ip", "m1").strip();
         assertThat(address).matches("[0-9.]+");
         assertThat(ok("url", "m1")).isEqualTo("tcp://" + address + ":2376\n");
         assertThat(ok("status", "m1")).isEqualTo("Running\n");
@@ -82,7 +85,6 @@ class MachineVerbsIT {
     }
 
     @Test
-    @Order(2)
     void whatIsWrongBeforeTheStartEndsWithThreeAndLeavesNothing() throws Exception {
         assertThat(fails(1, "create", "-d", "local", "m1"))
                 .contains("Docker machine \"m1\" already exists");
@@ -101,7 +103,6 @@ class MachineVerbsIT {
     }
 
     @Test
-    @Order(3)
     void theRecordIsShownInDockerMachinesColumns() throws Exception {
         List<String> lines = ok("ls").lines().toList();
         assertThat(words(lines.getFirst())).isEqualTo(COLUMNS);
@@ -119,7 +120,6 @@ class MachineVerbsIT {
     }
 
     @Test
-    @Order(4)
     void dockerIsLedThereInEveryWay() throws Exception {
         String belt = Operator.CLONE.resolve("belt").toString();
         String ask = " version --format '{{.Server.Platform.Name}}'";
@@ -140,7 +140,7 @@ class MachineVerbsIT {
                                         + belt
                                         + " machine env --shell sh -u)\" && echo \"[$DOCKER_HOST]\""))
                 .matches("belt \\S+\nm1\nm1 \\*\n\\[]\n");
-        String own = "export DOCKER_CONFIG=" + folder.resolve("docker") + "; ";
+        String own = "export DOCKER_CONFIG=" + operator.folder().resolve("docker") + "; ";
         assertThat(
                         sh(
                                 own
@@ -169,33 +169,27 @@ class MachineVerbsIT {
     }
 
     @Test
-    @Order(5)
     void filesAndCommandsGoThereAndBack() throws Exception {
-        operator.file("one", "first\n");
-        Files.createDirectories(folder.resolve("tree/below"));
-        Files.writeString(folder.resolve("tree/below/leaf"), "green\n");
         assertThat(ok("ssh", "m1", "uname", "-n")).isEqualTo("m1\n");
         assertThat(fails(1, "ssh", "m1", "exit 7")).isEqualTo("exit status 7\n");
         ok("scp", "one", "m1:/tmp/there");
         ok("scp", "m1:/tmp/there", "back");
-        assertThat(folder.resolve("back")).hasContent("first\n");
+        assertThat(operator.folder().resolve("back")).hasContent("first\n");
         assertThat(fails(1, "scp", "tree", "m1:")).contains("is a folder: add -r");
         ok("scp", "-r", "tree", "m1:");
         ok("scp", "-r", "m1:tree", "copy");
-        assertThat(folder.resolve("copy/below/leaf")).hasContent("green\n");
+        assertThat(operator.folder().resolve("copy/below/leaf")).hasContent("green\n");
         assertThat(fails(1, "scp", "m1:/nothing", "x")).contains("no such file or folder");
     }
 
     @Test
-    @Order(6)
     void whatDiffersIsCopiedByRsyncAndFoldersAreMounted() throws Exception {
-        Needs.assumeProgram("rsync");
-        Needs.assumeProgram("sshfs");
-        Files.writeString(folder.resolve("tree/below/leaf"), "red\n");
+        ok("scp", "-r", "tree", "m1:");
+        Files.writeString(operator.folder().resolve("tree/below/leaf"), "red\n");
         ok("scp", "-r", "-d", "-q", "tree", "m1:");
         assertThat(ok("ssh", "m1", "cat", "tree/below/leaf")).isEqualTo("red\n");
         assertThat(fails(1, "scp", "-d", "m1:tree", "m1:tree2")).contains("not between machines");
-        Path point = Files.createDirectories(folder.resolve("point"));
+        Path point = Files.createDirectories(operator.folder().resolve("point"));
         ok("mount", "m1:/root/tree", point.toString());
         assertThat(point.resolve("below/leaf")).hasContent("red\n");
         ok("mount", "-u", "m1:/root/tree", point.toString());
@@ -203,40 +197,43 @@ class MachineVerbsIT {
     }
 
     @Test
-    @Order(7)
     void provisioningAndNewCertificates() throws Exception {
         Result again = machine("provision", "m1").succeeds();
         assertThat(again.err()).contains("m1 nothing to do");
-        String old = "tree/old";
-        Files.createDirectories(folder.resolve(old));
+        String old = "old";
+        Files.createDirectories(operator.folder().resolve(old));
         for (String file : List.of("ca.pem", "cert.pem", "key.pem")) {
             Files.copy(
-                    folder.resolve(".belt/default/certs").resolve(file),
-                    folder.resolve(old).resolve(file));
+                    operator.folder().resolve(".belt/default/certs").resolve(file),
+                    operator.folder().resolve(old).resolve(file));
         }
         String serial = "/etc/belt/tls/server.pem";
         String was = ok("ssh", "m1", "sha256sum", serial);
         assertThat(ok("regenerate-certs", "-f", "--client-certs", "m1").lines())
                 .startsWith("Regenerating TLS certificates", "Regenerating local certificates");
         assertThat(ok("ssh", "m1", "sha256sum", serial)).isNotEqualTo(was);
-        assertThat(folder.resolve(".belt/default/certs/cert.pem"))
+        assertThat(operator.folder().resolve(".belt/default/certs/cert.pem"))
                 .content()
-                .isNotEqualTo(Files.readString(folder.resolve(old).resolve("cert.pem")));
+                .isNotEqualTo(Files.readString(operator.folder().resolve(old).resolve("cert.pem")));
         String ask =
                 "docker -H tcp://"
                         + address
                         + ":2376 --tlsverify version --format '{{.Server.Os}}'";
         for (String certificates :
                 List.of(".belt/default/certs", old)) { // the CA stays: both are valid
-            assertThat(sh("DOCKER_CERT_PATH=" + folder.resolve(certificates) + " " + ask))
+            assertThat(
+                            sh(
+                                    "DOCKER_CERT_PATH="
+                                            + operator.folder().resolve(certificates)
+                                            + " "
+                                            + ask))
                     .isEqualTo("linux\n");
         }
         assertThat(fails(1, "regenerate-certs", "m1")).contains("-y");
     }
 
     @Test
-    @Order(8)
-    void aHostThatIsThereIsTakenByItsAddress() throws Exception {
+    void aHostIsTakenByItsAddressAndHoldsNothingUpWhenItIsDead() throws Exception {
         operator.belt("cluster", "new", "--driver", "local", "hosts").succeeds();
         operator.belt("-c", "hosts", "machine", "create", "--bare", "h1").succeeds();
         String there = operator.belt("-c", "hosts", "machine", "ip", "h1").succeeds().out().strip();
@@ -247,7 +244,7 @@ class MachineVerbsIT {
                 "generic",
                 "--generic-ip-address=" + there,
                 "--generic-ssh-key",
-                folder.resolve(".belt/hosts/id_ed25519").toString(),
+                operator.folder().resolve(".belt/hosts/id_ed25519").toString(),
                 "m2");
         assertThat(ok("ls", "-f", "{{.Name}} {{.DriverName}} {{.State}} {{.URL}}"))
                 .isEqualTo(
@@ -256,16 +253,14 @@ class MachineVerbsIT {
                                 + ":2376\nm2 generic Running tcp://"
                                 + there
                                 + ":2376\n");
+        ok("scp", "one", "m1:/tmp/there");
+        ok("scp", "-r", "tree", "m1:");
         ok("scp", "m1:/tmp/there", "m2:/tmp/");
         assertThat(ok("ssh", "m2", "cat", "/tmp/there")).isEqualTo("first\n");
         ok("scp", "-r", "m1:tree", "m2:");
         assertThat(ok("ssh", "m2", "ls", "tree/below")).isEqualTo("leaf\n");
         assertThat(fails(1, "stop", "m2")).contains("generic");
-    }
 
-    @Test
-    @Order(9)
-    void aDeadHostHoldsNothingUp() throws Exception {
         operator.belt("-c", "hosts", "machine", "kill", "h1").succeeds();
         assertThat(ok("ls", "-f", "{{.Name}} {{.State}} {{.DockerVersion}}"))
                 .as("nobody is asked")
@@ -278,7 +273,6 @@ class MachineVerbsIT {
     }
 
     @Test
-    @Order(10)
     void thePowerVerbsSayWhatTheyDid() throws Exception {
         assertThat(ok("restart", "m1"))
                 .startsWith("Restarting \"m1\"...\n")
@@ -299,7 +293,7 @@ class MachineVerbsIT {
     }
 
     @Test
-    @Order(11)
+    @UsesItUp
     void removingAsksAndLeavesNothing() throws Exception {
         assertThat(fails(1, "rm", "m1")).contains("-y");
         assertThat(ok("rm", "-y", "m1"))

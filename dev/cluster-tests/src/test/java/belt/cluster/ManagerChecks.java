@@ -3,15 +3,10 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 
-/// Managers that are locked, have a damaged log, or are demoted. Leaves node1 as the only one.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/// Managers that are locked, have a damaged log, or are demoted.
 abstract class ManagerChecks {
     private final Terminal sh;
 
@@ -19,8 +14,12 @@ abstract class ManagerChecks {
         this.sh = sh;
     }
 
+    @BeforeEach
+    void needCluster() throws InterruptedException {
+        sh.needCluster(3);
+    }
+
     @Test
-    @Order(1)
     void aLockedManagerNeedsItsKeyAndThenRebuildsItsDamagedLog() throws Exception {
         assertThat(sh.ok("docker swarm update --autolock=true")).contains("SWMKEY-1-");
         sh.await(
@@ -47,7 +46,6 @@ abstract class ManagerChecks {
     }
 
     @Test
-    @Order(2)
     void theDoctorFindsAManagerThatDoesNotHearTheLeader() throws Exception {
         sh.ssh(
                 "node3",
@@ -65,7 +63,6 @@ abstract class ManagerChecks {
     }
 
     @Test
-    @Order(3)
     void plansSayHowManyFailuresAreToleratedAfterwards() throws Exception {
         assertThat(sh.ok("belt stop --plan node3 2>&1")).contains("tolerance 1 → 0");
         assertThat(sh.fails(10, "belt rm -y node3")).contains("tolerance 1 → 0");

@@ -8,16 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /// `belt monitor up` with Debian's Prometheus and InfluxDB, made into images. Debian has neither Grafana nor Telegraf:
 /// `hello` takes their place, and the test asks the databases what Grafana's dashboards ask.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class MonitorChecks {
     private final Terminal sh;
 
@@ -25,10 +20,11 @@ abstract class MonitorChecks {
         this.sh = sh;
     }
 
-    @Test
-    @Order(1)
-    void prometheusFindsEveryNodeAndAnswersTheDashboard() throws Exception {
-        sh.ok(
+    @BeforeEach
+    void needCluster() throws InterruptedException {
+        sh.needCluster(1);
+        sh.once(
+                "images",
                 """
                 image() { # NAME PROGRAM…
                     programs="/bin/busybox $(which "${@:2}")"
@@ -47,8 +43,12 @@ abstract class MonitorChecks {
                     on $n commit made $(named telegraf)
                     on $n rm made
                 done
-                belt monitor up node4
                 """);
+        sh.ok("belt monitor up node4");
+    }
+
+    @Test
+    void prometheusFindsEveryNodeAndAnswersTheDashboard() throws Exception {
         String api = "http://prometheus:9090/api/v1/query?query=";
         sh.await(fromGrafana(api, "sum(up)"), ".*,\"4\"].*");
         for (String query : queries("monitor", "expr")) {
@@ -58,10 +58,10 @@ abstract class MonitorChecks {
                     .contains(mayBeEmpty ? "success" : "\"value\":");
         }
         sh.ok("belt monitor up --plan --exit-code node4");
+        sh.ok("belt monitor down");
     }
 
     @Test
-    @Order(2)
     void influxDbGetsTheLeadersFiguresAndLetsOnlyItsUsersIn() throws Exception {
         String said =
                 sh.ok("belt monitor up --influxdb node4 2>&1; belt monitor push; belt history");

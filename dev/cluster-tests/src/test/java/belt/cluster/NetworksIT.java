@@ -14,24 +14,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /// An application of five services from one compose file, over five nodes: names, virtual addresses, published ports, an
-/// update under load, losses, and its removal. The steps build on each other.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/// update under load, losses, and its removal.
 @Tag("full")
-class NetworksIT {
+class NetworksIT extends SharedCluster {
     private static final List<String> NODES =
             List.of("manager1", "manager2", "manager3", "worker1", "worker2");
     private static final Pattern TASK = Pattern.compile("hello from task (\\S+) on node (\\S+)");
@@ -45,64 +35,64 @@ class NetworksIT {
     private static final int MAX_TASKS = 22;
 
     private final Map<String, String> addresses = new TreeMap<>();
-    private Operator operator;
-    private HostState before;
-    private Path file;
 
-    /// The cluster no longer exists when the report of a failed run is read.
-    @RegisterExtension
-    final AfterTestExecutionCallback portrait =
-            context -> {
-                if (context.getExecutionException().isPresent()) {
-                    System.err.println(operator.portrait(NODES));
-                }
-            };
-
-    @BeforeAll
-    void makesTheMachines(@TempDir Path folder) throws IOException, InterruptedException {
-        Needs.assumeMet();
-        operator = new Operator(Operator.CLONE, folder);
-        before = HostState.now();
-        file =
-                operator.file(
-                        "shop.yaml",
-                        """
-                        cluster: shop
-                        provider: local
-                        machines:
-                          - {name: "manager[1:3]", role: manager, size: 1gb}
-                          - {name: "worker[1:2]", size: 1gb}
-                        """);
+    @Override
+    void make() throws Exception {
+        operator.file(
+                "shop.yaml",
+                """
+                cluster: shop
+                provider: local
+                machines:
+                  - {name: "manager[1:3]", role: manager, size: 1gb}
+                  - {name: "worker[1:2]", size: 1gb}
+                """);
         for (String name : List.of("compose.yaml", "api.cgi", "password.txt")) {
-            Files.copy(Path.of("src/test/resources/shop", name), folder.resolve(name));
+            Files.copy(Path.of("src/test/resources/shop", name), operator.folder().resolve(name));
         }
         operator.belt("up", "-y", "shop.yaml").succeeds();
         for (String node : NODES) {
             addresses.put(node, operator.belt("ip", node).succeeds().out().strip());
         }
+        // a busy host may need more than 15 s to restart a killed beltd
+        docker("swarm", "update", "--dispatcher-heartbeat", "10s");
+        docker("stack", "deploy", "-c", "compose.yaml", "shop");
+    }
+
+    @Override
+    void remove() throws Exception {
+        operator.belt("down", "-y", "--accept-risk", "data-loss", "shop.yaml").succeeds();
+    }
+
+    @Override
+    String portrait() {
+        return operator.portrait(NODES);
+    }
+
+    @BeforeEach
+    void allServicesRun() throws InterruptedException {
+        Operator.becomes(
+                "the nodes",
+                () -> docker("node", "ls", "--format", "{{.Status}}"),
+                "Ready\n".repeat(NODES.size()));
+        Operator.becomes(
+                "the services",
+                this::replicas,
+                Map.of(
+                        "shop_db", "1/1",
+                        "shop_cache", "2/2",
+                        "shop_migrate", "0/1 (1/1 completed)",
+                        "shop_api", "4/4",
+                        "shop_web", "4/4"));
     }
 
     @Test
-    @Order(1)
-    void dockerDeploysTheWholeFile() throws Exception {
-        docker("stack", "deploy", "-c", "compose.yaml", "shop");
-        Operator.eventually(
-                "all services run",
-                () ->
-                        replicas()
-                                .equals(
-                                        Map.of(
-                                                "shop_db", "1/1",
-                                                "shop_cache", "2/2",
-                                                "shop_migrate", "0/1 (1/1 completed)",
-                                                "shop_api", "4/4",
-                                                "shop_web", "4/4")));
+    void dockerDeploysTheWholeFile() {
         assertThat(docker("network", "ls", "--filter", "scope=swarm", "--format", "{{.Name}}"))
                 .contains("ingress", "shop_front", "shop_back");
     }
 
     @Test
-    @Order(2)
     void everyNodeLeadsToEveryTaskWithTheClientsAddress() throws Exception {
         for (String node : NODES) {
             Set<String> seen = new TreeSet<>();
@@ -131,7 +121,6 @@ class NetworksIT {
     }
 
     @Test
-    @Order(3)
     void servicesFindEachOtherByName() throws Exception {
         String page = operator.get("http://" + addresses.get("manager1") + ":8080/cgi-bin/api.cgi");
         assertThat(found(TASK, page)).startsWith("shop_api.");
@@ -145,7 +134,6 @@ class NetworksIT {
     }
 
     @Test
-    @Order(4)
     void aVirtualAddressSpreadsConnectionsEvenly() throws Exception {
         String asked =
                 inTask(
@@ -160,27 +148,8 @@ class NetworksIT {
     }
 
     @Test
-    @Order(5)
     void everyPairOfNodesTalksByPingTcpAndUdp() throws Exception {
-        docker(
-                "network",
-                "create",
-                "-d",
-                "overlay",
-                "--attachable",
-                "--subnet",
-                SMALL_SUBNET,
-                "pairs");
-        docker(
-                "service",
-                "create",
-                "--name",
-                "pairs",
-                "--mode",
-                "global",
-                "--network",
-                "pairs",
-                "hello");
+        createPairs();
         List<String> tasks =
                 inTask("pairs", "busybox nslookup tasks.pairs")
                         .lines()
@@ -205,17 +174,17 @@ class NetworksIT {
         for (Running each : running) {
             assertThat(each.end().succeeds().out()).isEqualTo("5 by ping, 5 by tcp, 5 by udp\n");
         }
+        removePairs();
     }
 
     @Test
-    @Order(6)
     void whoReachesWhatIsAsTheManualSays() throws Exception {
         new IsolationTable(operator, addresses).check();
     }
 
     @Test
-    @Order(7)
-    void plainContainersJoinOnEveryNode() {
+    void plainContainersJoinOnEveryNode() throws Exception {
+        createPairs();
         for (String node : List.of("worker1", "manager2")) {
             assertThat(
                             onNode(
@@ -226,15 +195,13 @@ class NetworksIT {
                     .contains("hello from task pairs.")
                     .contains("Address: 10.99.0.");
         }
+        removePairs();
     }
 
     /// The subnet has 30 addresses: leaked ones are soon noticed.
     @Test
-    @Order(8)
     void startsStopsAndCrashesLeaveNothingBehind() throws Exception {
-        // a busy host may need more than 15 s to restart a killed beltd, and tasks of a lost node
-        // move
-        docker("swarm", "update", "--dispatcher-heartbeat", "10s");
+        createPairs();
         Map<String, String> steady = kernels();
         docker("service", "create", "-d", "--name", "churn", "--network", "pairs", "hello");
         var random = new Random(7);
@@ -264,6 +231,33 @@ class NetworksIT {
         for (Map.Entry<String, String> each : steady.entrySet()) {
             isAgain(each.getKey(), each.getValue());
         }
+        removePairs();
+    }
+
+    /// A network with a task on every node.
+    private void createPairs() {
+        docker(
+                "network",
+                "create",
+                "-d",
+                "overlay",
+                "--attachable",
+                "--subnet",
+                SMALL_SUBNET,
+                "pairs");
+        docker(
+                "service",
+                "create",
+                "--name",
+                "pairs",
+                "--mode",
+                "global",
+                "--network",
+                "pairs",
+                "hello");
+    }
+
+    private void removePairs() throws InterruptedException {
         docker("service", "rm", "pairs");
         Operator.eventually(
                 "the network can be removed",
@@ -299,7 +293,6 @@ class NetworksIT {
     }
 
     @Test
-    @Order(9)
     void anUpdateUnderLoadLosesNoRequest() throws Exception {
         Running client = load("worker2", "updated");
         docker("service", "update", "--env-add", "RELEASE=2", "shop_web");
@@ -323,7 +316,6 @@ class NetworksIT {
     }
 
     @Test
-    @Order(10)
     void managersAreUpgradedUnderLoadWithoutRestartingATask() throws Exception {
         List<String> tasks = runningTasks();
         Running client = load("worker2", "upgraded");
@@ -353,7 +345,6 @@ class NetworksIT {
     }
 
     @Test
-    @Order(11)
     void aWorkerRebootsUnderLoadAfterItsTasksHaveMoved() throws Exception {
         Running client = load("manager1", "rebooted");
         String before = onNode("worker2", "cat /proc/1/stat | cut -d' ' -f22");
@@ -398,7 +389,6 @@ class NetworksIT {
     }
 
     @Test
-    @Order(12)
     void survivesTheLossOfAWorkerAndOfTheLeader() throws Exception {
         String leader =
                 docker("node", "ls", "--format", "{{.Hostname}} {{.ManagerStatus}}")
@@ -421,7 +411,7 @@ class NetworksIT {
     }
 
     @Test
-    @Order(13)
+    @UsesItUp
     void isRemovedWithoutATrace() throws Exception {
         docker("stack", "rm", "shop");
         Operator.eventually(
@@ -436,15 +426,6 @@ class NetworksIT {
                                                         .count()
                                                 <= 1));
         assertThat(docker("network", "ls", "--format", "{{.Name}}")).doesNotContain("shop");
-        operator.belt("down", "-y", "--accept-risk", "data-loss", file.toString()).succeeds();
-        Operator.eventually("nothing is left", () -> HostState.leftSince(before).isEmpty());
-    }
-
-    @AfterAll
-    void cleanUp() throws Exception {
-        if (file != null && Files.exists(operator.folder().resolve(".belt/shop"))) {
-            operator.belt("down", "-y", "--accept-risk", "data-loss", file.toString());
-        }
     }
 
     private static String found(Pattern pattern, String page) {

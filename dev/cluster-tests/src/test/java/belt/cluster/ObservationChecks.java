@@ -2,16 +2,12 @@ package belt.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /// History, operations, measurements, support bundles and `belt manage`, with real managers and engines.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class ObservationChecks {
     private final Terminal sh;
 
@@ -19,8 +15,12 @@ abstract class ObservationChecks {
         this.sh = sh;
     }
 
+    @BeforeEach
+    void needCluster() throws InterruptedException {
+        sh.needCluster(1);
+    }
+
     @Test
-    @Order(1)
     void changesAreUndoneOrRefusedWithTheReason() throws Exception {
         String state =
                 """
@@ -46,11 +46,12 @@ abstract class ObservationChecks {
         }
         sh.ok("echo x | docker secret create gone -; docker secret rm gone");
         assertThat(sh.fails(10, "belt undo -y")).contains("content");
+        sh.ok("docker service rm idle; docker network rm spare");
     }
 
     @Test
-    @Order(2)
     void aSupportBundleHasNoSecrets() throws Exception {
+        sh.ok("belt service create -d --name idle --replicas 0 -e PASSWORD=planted-1 hello");
         sh.ok("echo planted-2 | docker secret create planted -; belt support bundle help.zip");
         assertThat(sh.ok("busybox unzip -p help.zip"))
                 .contains("PASSWORD", "became leader")
@@ -59,11 +60,10 @@ abstract class ObservationChecks {
                         "planted-2",
                         "PRIVATE KEY",
                         sh.ok("docker swarm join-token -q worker"));
-        sh.ok("docker secret rm planted; docker service rm idle; docker network rm spare");
+        sh.ok("docker secret rm planted; docker service rm idle");
     }
 
     @Test
-    @Order(3)
     void aRecordedPlaybookMakesTheSameStateOnce() throws Exception {
         String spec = "docker service inspect -f '{{json .Spec}}' noted";
         sh.ok(
@@ -85,8 +85,24 @@ abstract class ObservationChecks {
     }
 
     @Test
-    @Order(0)
-    void anUpIsAnOperationOfTheCluster() throws Exception {
+    void anUpThatWasKilledIsAnOperationThatOthersCanFinish() throws Exception {
+        writeTheClustersFile();
+        sh.ok("on node2 swarm leave; docker node rm --force node2");
+        String hold = " OUTPUT -p tcp --dport 2377 -j DROP"; // so that it is killed in the middle
+        sh.ssh("node2", "iptables -I" + hold);
+        Running up = sh.begin("exec belt up -y belt.yaml");
+        sh.await("belt op ls", ".*running.*belt up.*");
+        up.kill();
+        sh.ssh("node2", "iptables -D" + hold);
+        assertThat(sh.ok("docker service ls")).doesNotContain("late");
+        sh.await("belt op ls", ".*interrupted.*belt up.*");
+        sh.ok("belt op attach -y $(belt op ls | grep interrupted | cut -f 1)");
+        assertThat(sh.ok("belt op ls")).doesNotContain("interrupted", "running");
+        assertThat(sh.ok("belt up -y belt.yaml")).startsWith("nothing to do");
+        sh.ok("docker service rm late; rm belt.yaml");
+    }
+
+    private void writeTheClustersFile() throws IOException {
         sh.operator()
                 .file(
                         "belt.yaml",
@@ -99,29 +115,11 @@ abstract class ObservationChecks {
                         services:
                           late: {image: hello}
                         """);
-        sh.ok("on node2 swarm leave; docker node rm --force node2");
-        String hold = " OUTPUT -p tcp --dport 2377 -j DROP"; // so that it is killed in the middle
-        sh.ssh("node2", "iptables -I" + hold);
-        Running up = sh.begin("exec belt up -y belt.yaml");
-        sh.await("belt op ls", ".*running.*belt up.*");
-        up.kill();
-        sh.ssh("node2", "iptables -D" + hold);
-        assertThat(sh.ok("docker service ls")).doesNotContain("late");
-    }
-
-    /// Late, since it counts as interrupted only after a minute.
-    @Test
-    @Order(7)
-    void theUpThatWasKilledIsFinishedByAttachingToIt() throws Exception {
-        sh.await("belt op ls", ".*interrupted.*belt up.*");
-        sh.ok("belt op attach -y $(belt op ls | grep interrupted | cut -f 1)");
-        assertThat(sh.ok("belt op ls")).doesNotContain("interrupted", "running");
-        assertThat(sh.ok("belt up -y belt.yaml")).startsWith("nothing to do");
     }
 
     @Test
-    @Order(8)
     void upJoinsANodeThatLeftAndPastEventsTellOfIt() throws Exception {
+        writeTheClustersFile();
         sh.ok("on node3 swarm leave; belt up -y belt.yaml");
         sh.awaitNodes();
         assertThat(sh.ok("belt events --since 1h --until 0s --filter node=node3"))
@@ -132,7 +130,6 @@ abstract class ObservationChecks {
     }
 
     @Test
-    @Order(5)
     void aMeasurementIsSavedAndARegressionEndsWithThree() throws Exception {
         assertThat(sh.ok("belt bench run --save before.json")).contains("MEDIAN");
         sh.ok("belt bench compare before.json before.json");
@@ -141,7 +138,6 @@ abstract class ObservationChecks {
     }
 
     @Test
-    @Order(6)
     void allEnginesLookLikeOne() throws Exception {
         Running manage = sh.begin("exec belt manage -H unix://$PWD/all.sock");
         try {
@@ -162,9 +158,8 @@ abstract class ObservationChecks {
     }
 
     @Test
-    @Order(4)
     void shellsCompleteTheNamesOfServices() {
-        Needs.assumeProgram("fish");
+
         assertThat(
                         sh.ok(
 """

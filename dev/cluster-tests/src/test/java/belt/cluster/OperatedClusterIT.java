@@ -1,56 +1,81 @@
 package belt.cluster;
 
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
-/// Four machines, on which several groups of tests run in turn. Each leaves all nodes ready and the service `web`
-/// running.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestClassOrder(ClassOrderer.OrderAnnotation.class)
+/// Four machines for several groups of tests. Those that need three managers run first.
 @Tag("full")
-class OperatedClusterIT {
-    private Terminal terminal;
+@TestClassOrder(ClassOrderer.OrderAnnotation.class)
+class OperatedClusterIT extends SharedCluster {
+    private final Terminal sh = new Terminal();
 
-    @RegisterExtension
-    final AfterTestExecutionCallback portrait =
-            context -> {
-                if (context.getExecutionException().isPresent()) {
-                    System.err.println(terminal.operator().portrait(Terminal.NODES));
-                }
-            };
-
-    @BeforeAll
-    void makeMachines(@TempDir Path folder) {
-        Needs.assumeMet();
-        List.of("cfssl", "openssl", "prometheus", "influxd", "influx")
-                .forEach(Needs::assumeProgram);
-        terminal = new Terminal(folder);
-        terminal.createMachines();
+    @Override
+    List<String> programs() {
+        return List.of("cfssl", "fish", "openssl", "prometheus", "influxd", "influx");
     }
 
-    @AfterAll
-    void removeMachines() {
-        if (terminal != null) {
-            terminal.ok("belt rm -y --accept-risk data-loss 'node[1:4]'");
+    @Override
+    void make() throws Exception {
+        sh.open(operator);
+        sh.createMachines();
+    }
+
+    @Override
+    void remove() throws Exception {
+        sh.ok("belt rm -y --accept-risk data-loss,lose-quorum 'node[1:4]'");
+    }
+
+    @Override
+    String portrait() {
+        return operator.portrait(Terminal.NODES);
+    }
+
+    /// Finds the machines without a cluster, since a class's own tests run before the nested ones.
+    @Test
+    void nodesJoinWithTheRightTokenOnly() throws Exception {
+        assertThat(sh.ok("docker swarm init --advertise-addr $node1"))
+                .containsPattern("--token SWMTKN-1-\\S{76} " + sh.ok("echo $node1") + ":2377");
+        assertThat(sh.fails(1, "docker node demote node1")).contains("demote the last manager");
+        String old = sh.ok("docker swarm join-token -q worker");
+        sh.ok("docker swarm join-token --rotate worker");
+        for (String wrong : List.of(old, old.substring(0, 80) + "00000")) {
+            assertThat(sh.fails(1, "on node4 swarm join $node1:2377 --token " + wrong))
+                    .contains("A valid join token is necessary to join this cluster");
         }
+        sh.ok(
+                """
+                on node4 swarm join --token $(docker swarm join-token -q worker) $node1:2377
+                for n in node2 node3; do on $n swarm join --token $(docker swarm join-token -q manager) $node1:2377; done
+                """);
+        sh.awaitNodes();
+        assertThat(sh.fails(1, "on node4 node ls"))
+                .contains("This node is not a swarm manager. Worker nodes can't be used");
+        assertThat(sh.fails(1, "docker node rm --force node2")).contains("must be demoted");
+        assertThat(sh.fails(1, "docker node rm node4")).contains("is not down");
+        assertThat(sh.ok("docker info --format '{{json .Swarm}}'"))
+                .contains(
+                        "\"LocalNodeState\":\"active\"",
+                        "\"ControlAvailable\":true",
+                        "\"Nodes\":4",
+                        "\"Managers\":3",
+                        "\"RemoteManagers\":[{",
+                        "\"Cluster\":{");
+        assertThat(sh.ok("on node4 info --format '{{.Swarm.ControlAvailable}}'"))
+                .isEqualTo("false");
     }
 
     @Nested
     @Order(1)
     class Service extends ServiceChecks {
         Service() {
-            super(terminal);
+            super(sh);
         }
     }
 
@@ -58,7 +83,7 @@ class OperatedClusterIT {
     @Order(2)
     class Ca extends CaChecks {
         Ca() {
-            super(terminal);
+            super(sh);
         }
     }
 
@@ -66,7 +91,7 @@ class OperatedClusterIT {
     @Order(3)
     class Manager extends ManagerChecks {
         Manager() {
-            super(terminal);
+            super(sh);
         }
     }
 
@@ -74,7 +99,7 @@ class OperatedClusterIT {
     @Order(4)
     class Observation extends ObservationChecks {
         Observation() {
-            super(terminal);
+            super(sh);
         }
     }
 
@@ -82,7 +107,7 @@ class OperatedClusterIT {
     @Order(5)
     class Monitor extends MonitorChecks {
         Monitor() {
-            super(terminal);
+            super(sh);
         }
     }
 
@@ -90,7 +115,7 @@ class OperatedClusterIT {
     @Order(6)
     class Doctor extends DoctorChecks {
         Doctor() {
-            super(terminal);
+            super(sh);
         }
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /// An operator who types `belt` commands in a folder of his own.
 final class Operator {
@@ -107,6 +108,17 @@ final class Operator {
             // a look that starts a JVM must leave the processors to what is waited for
             long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - asked);
             TimeUnit.MILLISECONDS.sleep(Math.clamp(tookMillis * 2, 300, 2_000));
+        }
+    }
+
+    /// Like {@link #eventually}, but a failure shows the last value.
+    static <T> void becomes(String what, Supplier<T> look, T wanted) throws InterruptedException {
+        var seen = new ArrayList<T>();
+        try {
+            eventually(what, () -> seen.add(look.get()) && seen.getLast().equals(wanted));
+        } catch (AssertionError e) {
+            assertThat(seen).as(what).last().isEqualTo(wanted);
+            throw e;
         }
     }
 

@@ -4,60 +4,63 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /// The quickstart on five local hosts, with failures: a killed leader, a lost worker host, a manager upgraded by hand,
-/// every beltd killed at once. The steps build on each other. Run by `dev/more-tests`.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/// every beltd killed at once.
 @Tag("full")
-class QuickstartIT {
+class QuickstartIT extends SharedCluster {
     private static final List<String> NODES =
             List.of("manager1", "manager2", "manager3", "worker1", "worker2");
 
-    private Operator operator;
-    private HostState before;
-    private Path file;
+    private static final String FILE = "quickstart.yaml";
 
-    /// The cluster no longer exists when the report of a failed run is read.
-    @RegisterExtension
-    final AfterTestExecutionCallback portrait =
-            context -> {
-                if (context.getExecutionException().isPresent()) {
-                    System.err.println(operator.portrait(NODES));
-                }
-            };
+    /// What the first `belt up` has printed.
+    private String out = "";
 
-    @BeforeAll
-    void needs(@TempDir Path folder) throws IOException, InterruptedException {
-        Needs.assumeMet();
-        operator = new Operator(Operator.CLONE, folder);
-        before = HostState.now();
-        file = operator.folder().resolve("quickstart.yaml");
-        Files.copy(Operator.CLONE.resolve("examples/quickstart.yaml"), file);
+    @Override
+    void make() throws Exception {
+        Files.copy(
+                Operator.CLONE.resolve("examples/quickstart.yaml"),
+                operator.folder().resolve(FILE));
+        out = operator.belt("up", "-y", FILE).succeeds().out();
+    }
+
+    @Override
+    void remove() throws Exception {
+        operator.belt("down", "-y", "--accept-risk", "data-loss", FILE).succeeds();
+        assertThat(operator.folder().resolve(".belt/quickstart")).doesNotExist();
+    }
+
+    @Override
+    String portrait() {
+        return operator.portrait(NODES);
+    }
+
+    @BeforeEach
+    void allIsAtRest() throws Exception {
+        operator.belt("active", "manager1").succeeds();
+        Operator.becomes("the ready nodes", this::readyNodes, 5L);
+        Operator.eventually(
+                "all managers answer",
+                () ->
+                        managers().stream()
+                                        .filter(line -> line.matches(".* (Leader|Reachable)"))
+                                        .count()
+                                == 3);
+        Operator.becomes("the running tasks", () -> runningTasks().size(), 4);
     }
 
     @Test
-    @Order(1)
     void comesUpWithOneCommand() throws Exception {
-        String out = operator.belt("up", "-y", file.toString()).succeeds().out();
         Matcher address = Pattern.compile("http://\\S+").matcher(out);
         assertThat(address.find()).as(out).isTrue();
         assertThat(operator.get(address.group())).contains("hello from task web.");
@@ -69,24 +72,20 @@ class QuickstartIT {
     }
 
     @Test
-    @Order(2)
     void hasNothingToDoTheSecondTime() throws Exception {
-        assertThat(operator.belt("up", "-y", file.toString()).succeeds().out())
-                .startsWith("nothing to do");
+        assertThat(operator.belt("up", "-y", FILE).succeeds().out()).startsWith("nothing to do");
     }
 
     @Test
-    @Order(2)
     void bringsBackAnImageThatIsGone() throws Exception {
         operator.belt("--host", "worker2", "docker", "image", "rm", "-f", "hello").succeeds();
-        var plan = operator.belt("up", "--plan", file.toString()).succeeds();
+        var plan = operator.belt("up", "--plan", FILE).succeeds();
         assertThat(plan.out()).startsWith("+ image    hello  on worker2\n");
-        operator.belt("up", "-y", file.toString()).succeeds();
+        operator.belt("up", "-y", FILE).succeeds();
         operator.belt("--host", "worker2", "docker", "image", "inspect", "hello").succeeds();
     }
 
     @Test
-    @Order(3)
     void doesNotWaitForAServiceThatNeverRuns() throws Exception {
         var result =
                 operator.belt(
@@ -109,7 +108,6 @@ class QuickstartIT {
     }
 
     @Test
-    @Order(3)
     void answersOnEveryNode() throws Exception {
         for (String node : NODES) {
             String address = operator.belt("ip", node).succeeds().out().strip();
@@ -119,7 +117,6 @@ class QuickstartIT {
     }
 
     @Test
-    @Order(3)
     void passesBytesThroughToOneMachineAndBack() throws Exception {
         String belt = Operator.CLONE.resolve("belt").toString();
         String sum =
@@ -131,7 +128,6 @@ class QuickstartIT {
     }
 
     @Test
-    @Order(4)
     void survivesTheLossOfItsLeader() throws Exception {
         String leader = leader();
         Set<String> tasks = runningTasks();
@@ -143,7 +139,6 @@ class QuickstartIT {
     }
 
     @Test
-    @Order(5)
     void movesTheTasksOfALostHost() throws Exception {
         operator.belt("stop", "-y", "worker1").succeeds();
         Operator.eventually("four tasks run without worker1", () -> tasksElsewhere("worker1") == 4);
@@ -153,7 +148,6 @@ class QuickstartIT {
 
     /// Stopped, not killed: the supervisor would restart it.
     @Test
-    @Order(5)
     void movesTheContainersOfADeadEngine() throws Exception {
         signalEngine("worker2", "STOP");
         Operator.eventually(
@@ -164,7 +158,6 @@ class QuickstartIT {
     }
 
     @Test
-    @Order(6)
     void takesAManagerThroughAnUpgradeByHand() throws Exception {
         String manager = leader().equals("manager2") ? "manager3" : "manager2";
         operator.belt("docker", "node", "demote", manager).succeeds();
@@ -178,9 +171,7 @@ class QuickstartIT {
     }
 
     @Test
-    @Order(7)
     void comesBackWhenEveryBeltdIsKilledAtOnce() throws Exception {
-        Operator.eventually("all tasks run", () -> runningTasks().size() == 4);
         Set<String> tasks = runningTasks();
         for (String node : NODES) {
             killBeltd(node);
@@ -191,10 +182,11 @@ class QuickstartIT {
     }
 
     @Test
-    @Order(8)
     void changesJustWhatDiffers() throws Exception {
-        Files.writeString(file, Files.readString(file).replace("replicas: 4", "replicas: 2"));
-        var result = operator.belt("up", "-y", file.toString()).succeeds();
+        assertThat(labelled("worker1")).isTrue();
+        String original = Files.readString(operator.folder().resolve(FILE));
+        operator.file(FILE, original.replace("replicas: 4", "replicas: 2"));
+        var result = operator.belt("up", "-y", FILE).succeeds();
         assertThat(result.err())
                 .contains("~ service  web  replicas 4 → 2")
                 .contains("= node     worker1  keeps labels {after=failover}")
@@ -202,10 +194,11 @@ class QuickstartIT {
                 .doesNotContain("- machine");
         assertThat(docker("node", "inspect", "worker1", "--format", "{{.Spec.Labels.after}}"))
                 .isEqualTo("failover\n");
+        operator.file(FILE, original);
+        operator.belt("up", "-y", FILE).succeeds();
     }
 
     @Test
-    @Order(9)
     void itsManagersRestartInTurn() throws Exception {
         var refused = operator.belt("stop", "-y", "manager[1:2]");
         assertThat(refused.code()).isEqualTo(10);
@@ -218,7 +211,6 @@ class QuickstartIT {
     }
 
     @Test
-    @Order(10)
     void oneManagerGoesOnAloneWhenTheOthersAreLost() throws Exception {
         var refused = goesOnAlone();
         assertThat(refused.code()).isEqualTo(1);
@@ -236,7 +228,7 @@ class QuickstartIT {
         goesOnAlone().succeeds();
         assertThat(managers()).containsExactly("manager3 Leader");
         assertThat(docker("swarm", "join-token", "-q", "worker")).isEqualTo(token);
-        Operator.eventually("both tasks run", () -> runningTasks().size() == 2);
+        Operator.eventually("all tasks run", () -> runningTasks().size() == 4);
 
         operator.belt("start", "-y", "manager[1:2]").succeeds();
         operator.belt("active", "manager1").succeeds();
@@ -276,30 +268,14 @@ class QuickstartIT {
     }
 
     @Test
-    @Order(11)
     void losesTwoManagersInGoodOrderAndGetsThemBack() throws Exception {
         operator.belt("rm", "-y", "--accept-risk", "data-loss", "manager1", "manager2").succeeds();
         assertThat(nodes("{{.Hostname}} {{.ManagerStatus}}"))
                 .containsExactly("manager3 Leader", "worker1 ", "worker2 ");
-        operator.belt("up", "-y", file.toString()).succeeds();
+        operator.belt("up", "-y", FILE).succeeds();
         assertThat(readyNodes()).isEqualTo(5);
         assertThat(managerStatus("manager1")).isEqualTo("Reachable");
         assertThat(managerStatus("manager2")).isEqualTo("Reachable");
-    }
-
-    @Test
-    @Order(12)
-    void leavesNothingBehind() throws Exception {
-        operator.belt("down", "-y", "--accept-risk", "data-loss", file.toString()).succeeds();
-        Operator.eventually("nothing is left", () -> HostState.leftSince(before).isEmpty());
-        assertThat(operator.folder().resolve(".belt/quickstart")).doesNotExist();
-    }
-
-    @AfterAll
-    void cleanUp() throws Exception {
-        if (file != null && Files.exists(operator.folder().resolve(".belt/quickstart"))) {
-            operator.belt("down", "-y", "--accept-risk", "data-loss", file.toString());
-        }
     }
 
     private String ask(String address) {

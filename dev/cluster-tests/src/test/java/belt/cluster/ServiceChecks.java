@@ -4,18 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 
-/// What users of Docker Swarm expect of nodes, services and networks, with the unmodified `docker` command. Forms the
-/// cluster: three managers and a worker.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/// What users of Docker Swarm expect of nodes, services and networks, with the unmodified `docker` command.
 abstract class ServiceChecks {
     private final Terminal sh;
     private @Nullable Running events;
@@ -24,52 +19,15 @@ abstract class ServiceChecks {
         this.sh = sh;
     }
 
-    @Test
-    @Order(1)
-    void nodesJoinWithTheRightTokenOnly() throws Exception {
-        assertThat(sh.ok("docker swarm init --advertise-addr $node1"))
-                .containsPattern("--token SWMTKN-1-\\S{76} " + sh.ok("echo $node1") + ":2377");
-        assertThat(sh.fails(1, "docker node demote node1")).contains("demote the last manager");
-        String old = sh.ok("docker swarm join-token -q worker");
-        sh.ok("docker swarm join-token --rotate worker");
-        for (String wrong : List.of(old, old.substring(0, 80) + "00000")) {
-            assertThat(sh.fails(1, "on node4 swarm join $node1:2377 --token " + wrong))
-                    .contains("A valid join token is necessary to join this cluster");
-        }
-        sh.ok(
-                """
-                on node4 swarm join --token $(docker swarm join-token -q worker) $node1:2377
-                for n in node2 node3; do on $n swarm join --token $(docker swarm join-token -q manager) $node1:2377; done
-                """);
-        sh.awaitNodes();
-        assertThat(sh.fails(1, "on node4 node ls"))
-                .contains("This node is not a swarm manager. Worker nodes can't be used");
-        assertThat(sh.fails(1, "docker node rm --force node2")).contains("must be demoted");
-        assertThat(sh.fails(1, "docker node rm node4")).contains("is not down");
-        assertThat(sh.ok("docker info --format '{{json .Swarm}}'"))
-                .contains(
-                        "\"LocalNodeState\":\"active\"",
-                        "\"ControlAvailable\":true",
-                        "\"Nodes\":4",
-                        "\"Managers\":3",
-                        "\"RemoteManagers\":[{",
-                        "\"Cluster\":{");
-        assertThat(sh.ok("on node4 info --format '{{.Swarm.ControlAvailable}}'"))
-                .isEqualTo("false");
+    @BeforeEach
+    void needCluster() throws InterruptedException {
+        sh.needCluster(3);
+        events = sh.begin("exec docker events --since $(date +%s) --filter scope=swarm >events");
     }
 
     @Test
-    @Order(2)
     void aServiceConvergesAndAnswersOnEveryNode() throws Exception {
-        events = sh.begin("exec docker events --filter scope=swarm >events");
-        sh.ok(
-                """
-                # later tests look at what has become of these
-                create() { docker service create -d --no-resolve-image "$@"; }
-                create --name sick --health-cmd 'exit 1' --health-interval 1s --health-retries 1 --restart-max-attempts 1 hello
-                create --name twice --restart-condition on-failure --restart-max-attempts 2 --restart-delay 1s --entrypoint busybox hello false
-                for n in node{1..4}; do on $n tag hello hello:2; done
-                """);
+        sh.ok("docker service rm web");
         assertThat(
                         sh.ok(
                                 "docker service create --name web --replicas 3 -p 8080:80"
@@ -86,17 +44,18 @@ abstract class ServiceChecks {
                 .contains("name conflicts with an existing object");
         assertThat(sh.ok("DOCKER_API_VERSION=1.24 docker service ls -f name=web"))
                 .contains(" 3/3 ");
+        sh.ok("docker service scale -d web=2");
     }
 
     @Test
-    @Order(3)
     void updatesGoOneByOneAndAreRolledBack() throws Exception {
+        createThree("rolling");
         sh.ok(
-                "docker service update -d --image hello:2 --update-parallelism 1 --update-delay 2s web");
+                "docker service update -d --image hello:2 --update-parallelism 1 --update-delay 2s rolling");
         sh.await(inspect("UpdateStatus.State"), "completed");
         List<Instant> made =
                 sh.ok(
-                                "docker inspect -f '{{.CreatedAt}}' $(docker service ps -q -f desired-state=running web)"
+                                "docker inspect -f '{{.CreatedAt}}' $(docker service ps -q -f desired-state=running rolling)"
                                         + " | sed 's/ UTC//' | date -uf - +%FT%T.%NZ")
                         .lines()
                         .map(Instant::parse)
@@ -104,41 +63,52 @@ abstract class ServiceChecks {
                         .toList();
         assertThat(made.get(1)).isAfter(made.get(0).plusSeconds(2));
         assertThat(made.get(2)).isAfter(made.get(1).plusSeconds(2));
-        assertThat(sh.ok("docker service ps web")).containsPattern(" \\\\_ web.1 .* Shutdown");
+        assertThat(sh.ok("docker service ps rolling"))
+                .containsPattern(" \\\\_ rolling.1 .* Shutdown");
 
         assertThat(
                         sh.run(
-                                        "docker service update --image hello --entrypoint /missing --update-failure-action rollback web")
+                                        "docker service update --image hello --entrypoint /missing --update-failure-action rollback rolling")
                                 .out())
                 .contains("rollback");
         sh.await(inspect("UpdateStatus.State"), "rollback_completed");
         assertThat(sh.ok(inspect("Spec.TaskTemplate.ContainerSpec.Image"))).isEqualTo("hello:2");
 
-        sh.ok("docker service update -d --update-delay 0s --label-add round=1 web");
-        sh.ok("docker service rollback -d web");
+        sh.ok("docker service update -d --update-delay 0s --label-add round=1 rolling");
+        sh.ok("docker service rollback -d rolling");
         assertThat(sh.ok(inspect("Spec.Labels"))).isEqualTo("map[]");
-        sh.ok("docker service rollback -d web");
+        sh.ok("docker service rollback -d rolling");
         assertThat(sh.ok(inspect("Spec.Labels"))).isEqualTo("map[round:1]");
+        awaitEvent("updatestate.new=completed, updatestate.old=updating");
+        sh.ok("docker service rm rolling");
     }
 
     @Test
-    @Order(4)
     void scalingKeepsTheTasksSpread() throws Exception {
-        sh.ok("docker service scale -d web=10");
-        sh.awaitReplicas("web", 10);
-        sh.ok("docker service scale -d web=2");
-        sh.awaitReplicas("web", 2);
+        createThree("scaled");
+        sh.ok("docker service scale -d scaled=10");
+        sh.awaitReplicas("scaled", 10);
+        sh.ok("docker service scale -d scaled=2");
+        sh.awaitReplicas("scaled", 2);
         assertThat(
-                        sh.ok("docker service ps -f desired-state=running --format '{{.Node}}' web")
+                        sh.ok(
+                                        "docker service ps -f desired-state=running --format '{{.Node}}' scaled")
                                 .lines())
                 .hasSize(2)
                 .doesNotHaveDuplicates();
-        sh.await("docker service ps -q -f desired-state=remove web | wc -l", "0");
+        sh.await("docker service ps -q -f desired-state=remove scaled | wc -l", "0");
+        awaitEvent("replicas.new=10, replicas.old=3");
+        sh.ok("docker service rm scaled");
     }
 
     @Test
-    @Order(5)
     void failedTasksAreRestartedAsTheirPolicySays() throws Exception {
+        sh.ok(
+                """
+                create() { docker service create -d --no-resolve-image "$@"; }
+                create --name sick --health-cmd 'exit 1' --health-interval 1s --health-retries 1 --restart-max-attempts 1 hello
+                create --name twice --restart-condition on-failure --restart-max-attempts 2 --restart-delay 1s --entrypoint busybox hello false
+                """);
         sh.await("docker service ps --no-trunc sick | grep -c 'Failed.*unhealthy container'", "2");
         sh.await("docker service ps --format '{{.DesiredState}}' twice | uniq -c", "3 Shutdown");
         sh.ok(
@@ -151,7 +121,6 @@ abstract class ServiceChecks {
     }
 
     @Test
-    @Order(6)
     void aJobCompletes() throws Exception {
         assertThat(
                         sh.ok(
@@ -164,7 +133,6 @@ abstract class ServiceChecks {
     }
 
     @Test
-    @Order(7)
     void aTaskWaitsForItsConstraint() throws Exception {
         sh.ok("docker service create -d --name picky --constraint node.labels.x==1 hello");
         sh.await(
@@ -178,11 +146,14 @@ abstract class ServiceChecks {
         assertThat(sh.ok("belt why node4")).contains("picky lacks a task that cannot run here");
         sh.ok("docker node update --label-add x=1 node4");
         sh.awaitReplicas("picky", 1);
+        sh.ok("docker service rm picky; docker node update --label-rm x node4");
     }
 
     @Test
-    @Order(8)
     void aDrainedNodeLosesItsTasksAndGetsNoneBack() throws Exception {
+        sh.ok("docker node update --label-add x=1 node4");
+        sh.ok("docker service create -d --name picky --constraint node.labels.x==1 hello");
+        sh.awaitReplicas("picky", 1);
         sh.ok("docker service create -d --name glob --mode global hello");
         assertThat(sh.fails(1, "docker service scale glob=3")).contains("scale can only be used");
         sh.awaitReplicas("glob", 4);
@@ -192,10 +163,11 @@ abstract class ServiceChecks {
         sh.ok("docker node update --availability active node4");
         sh.await("on node4 ps --format '{{.Names}}'", "glob\\S+");
         sh.ok("docker service rm glob picky");
+        sh.ok("for n in node3 node4; do docker node update --label-rm x $n; done");
+        awaitEvent("availability.new=drain, availability.old=active");
     }
 
     @Test
-    @Order(9)
     void aStackHasNamesOnItsNetworkAndKeepsWhatItUses() throws Exception {
         sh.ok(
                 """
@@ -230,10 +202,10 @@ abstract class ServiceChecks {
         sh.await(
                 "docker network ls -f driver=overlay --format '{{.Name}}'; docker service ls --format '{{.Name}}'",
                 "ingress\nweb");
+        awaitEvent("network create");
     }
 
     @Test
-    @Order(10)
     void dockersPythonLibraryChangesAServiceAndIsRefusedWithAnOldVersion() throws Exception {
         assertThat(
                         sh.ok(
@@ -266,19 +238,25 @@ abstract class ServiceChecks {
                 .matches("501 .*mode change is not allowed\n500 .*update out of sequence");
     }
 
-    @Test
-    @Order(11)
-    void eventsTellOldAndNewValues() throws Exception {
-        Objects.requireNonNull(events).kill();
-        assertThat(sh.ok("cat events"))
-                .contains(
-                        "replicas.new=10, replicas.old=3",
-                        "availability.new=drain, availability.old=active",
-                        "updatestate.new=completed, updatestate.old=updating",
-                        "network create");
+    @AfterEach
+    void endEvents() throws InterruptedException {
+        if (events != null) {
+            events.kill();
+        }
+    }
+
+    private void awaitEvent(String text) throws InterruptedException {
+        sh.await("cat events", ".*" + Pattern.quote(text) + ".*");
+    }
+
+    private void createThree(String service) {
+        sh.ok(
+                "docker service create --replicas 3 --update-monitor 1s --rollback-monitor 1s --restart-delay 1s --name "
+                        + service
+                        + " hello");
     }
 
     private static String inspect(String member) {
-        return "docker service inspect -f '{{." + member + "}}' web";
+        return "docker service inspect -f '{{." + member + "}}' rolling";
     }
 }

@@ -4,21 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// An operator's shell for a cluster of local machines: `belt` is on its path, `docker` talks to node1, and
 /// `on NODE …` is the docker command for another node.
 final class Terminal {
     static final List<String> NODES = List.of("node1", "node2", "node3", "node4");
 
-    private final Operator operator;
-    private final StringBuilder profile = new StringBuilder("set -eo pipefail\n");
+    private static final String MANAGERS =
+            "docker node ls --format '{{.ManagerStatus}}' | sort | xargs";
 
-    Terminal(Path folder) {
-        operator = new Operator(Operator.CLONE, folder);
-        profile.append("export CLONE='%s'; PATH=$CLONE:$PATH\n".formatted(Operator.CLONE));
+    private final StringBuilder profile = new StringBuilder();
+    private @Nullable Operator operator;
+
+    /// Begins a new shell in an operator's folder.
+    void open(Operator operator) {
+        this.operator = operator;
+        profile.setLength(0);
+        profile.append(
+                "set -eo pipefail; export CLONE='%s'; PATH=$CLONE:$PATH\n"
+                        .formatted(Operator.CLONE));
     }
 
     /// Makes the machines. Each one's address is in a variable of its name from then on.
@@ -29,13 +37,39 @@ final class Terminal {
         profile.append("\non() { docker -H tcp://${!1}:2376 \"${@:2}\"; }\n");
     }
 
+    /// Makes what is missing of a cluster of all machines with the service `web` and the image `hello:2`.
+    ///
+    /// @param managers 1 for node1 alone, 3 for node2 and node3 too
+    void needCluster(int managers) throws InterruptedException {
+        ok(
+                """
+                if ! docker node ls; then
+                    docker swarm init --advertise-addr $node1
+                    for n in node{2..4}; do on $n swarm join --token $(docker swarm join-token -q worker) $node1:2377; done
+                fi
+                for n in node{1..4}; do on $n tag hello hello:2; done
+                docker service inspect web || docker service create -d --no-resolve-image --name web --replicas 2 -p 8080:80 hello
+                """);
+        awaitNodes();
+        if (!ok("docker node ls -q -f role=manager | wc -l").equals(Integer.toString(managers))) {
+            ok("belt node " + (managers == 1 ? "demote" : "promote") + " node2 node3");
+        }
+        await(MANAGERS, managers == 1 ? "Leader" : "Leader Reachable Reachable");
+        awaitReplicas("web", 2);
+    }
+
+    /// Runs a script that prepares tests, unless it has run on these machines.
+    void once(String name, String script) {
+        ok("[ ! -e %1$s.done ] || exit 0\n%2$s\ntouch %1$s.done".formatted(name, script));
+    }
+
     Operator operator() {
-        return operator;
+        return Objects.requireNonNull(operator, "the terminal is not open");
     }
 
     Running begin(String script) {
         try {
-            return operator.beginRun(List.of("bash", "-c", profile + script));
+            return operator().beginRun(List.of("bash", "-c", profile + script));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
