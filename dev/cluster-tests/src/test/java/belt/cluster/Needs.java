@@ -9,7 +9,7 @@ import java.util.List;
 /// Requirements of the cluster tests on this host; without them the tests are skipped, with a hint that helps.
 final class Needs {
     private static final List<String> PROGRAMS =
-            List.of("sshd", "dockerd", "tini", "nft", "docker", "curl", "busybox");
+            List.of("sshd", "dockerd", "tini", "nft", "iptables", "docker", "curl", "busybox");
     private static final List<String> FOLDERS =
             List.of("/usr/sbin/", "/usr/bin/", "/bin/", "/sbin/", "/usr/local/bin/");
 

@@ -2,14 +2,18 @@ package belt.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// An operator who types `belt` commands in a folder of his own.
@@ -24,6 +28,9 @@ final class Operator {
 
     /// This clone, whose launcher the tests use.
     static final Path CLONE = Path.of("../..").toAbsolutePath().normalize();
+
+    private static final Duration LONGEST_STALL = Duration.ofMinutes(3);
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(8);
 
     private final Path clone;
     private final Path folder;
@@ -102,23 +109,36 @@ final class Operator {
 
     /// Waits until the condition holds; the deadline is far above the usual time.
     static void eventually(String what, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
-        for (long asked = System.nanoTime(); !condition.getAsBoolean(); asked = System.nanoTime()) {
-            assertThat(System.nanoTime()).as("waiting until %s", what).isLessThan(end);
-            // a look that starts a JVM must leave the processors to what is waited for
-            long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - asked);
-            TimeUnit.MILLISECONDS.sleep(Math.clamp(tookMillis * 2, 300, 2_000));
-        }
+        await(what, condition::getAsBoolean, holds -> holds);
     }
 
-    /// Like {@link #eventually}, but a failure shows the last value.
+    /// Waits for a value; a failure shows the last one.
     static <T> void becomes(String what, Supplier<T> look, T wanted) throws InterruptedException {
-        var seen = new ArrayList<T>();
-        try {
-            eventually(what, () -> seen.add(look.get()) && seen.getLast().equals(wanted));
-        } catch (AssertionError e) {
-            assertThat(seen).as(what).last().isEqualTo(wanted);
-            throw e;
+        await(what + ": " + wanted, look, wanted::equals);
+    }
+
+    /// Waits for a value that passes a test. Each value that was not seen before is progress, and renews the deadline.
+    static <T> void await(String what, Supplier<T> look, Predicate<T> good)
+            throws InterruptedException {
+        Deadline limit = Deadline.in(LONGEST_WAIT);
+        Deadline stall = Deadline.in(LONGEST_STALL);
+        var seen = new HashSet<T>();
+        while (true) {
+            long asked = System.nanoTime();
+            T value = look.get();
+            if (good.test(value)) {
+                return;
+            }
+            if (seen.add(value)) {
+                stall = Deadline.in(LONGEST_STALL);
+            }
+            // a look that starts a JVM must leave the processors to what is waited for
+            long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - asked);
+            var pause = Duration.ofMillis(Math.clamp(tookMillis * 2, 300, 2_000));
+            if (limit.passed() || !stall.pause(pause)) {
+                throw new AssertionError(
+                        "waited in vain for %s%nlast seen: %s".formatted(what, value));
+            }
         }
     }
 

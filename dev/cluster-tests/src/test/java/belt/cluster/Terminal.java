@@ -109,12 +109,10 @@ final class Terminal {
     /// Repeats a script until its whole output matches a regular expression.
     void await(String script, String expected) throws InterruptedException {
         var pattern = Pattern.compile(expected, Pattern.DOTALL);
-        try {
-            Operator.eventually(script, () -> pattern.matcher(run(script).out().strip()).matches());
-        } catch (AssertionError e) {
-            throw new AssertionError(
-                    "%s%ndoes not print %s: %s".formatted(script, expected, run(script)), e);
-        }
+        Operator.await(
+                expected + " from " + script,
+                () -> run(script),
+                result -> pattern.matcher(result.out().strip()).matches());
     }
 
     void awaitNodes() throws InterruptedException {
