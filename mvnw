@@ -41,8 +41,10 @@ elif [ -n "$compiles" ] && [ -f "$root/cli/target/quick" ]; then
     find "$root" \( -path '*/target/classes' -o -path '*/target/test-classes' \) -prune -exec rm -rf {} +
     rm -f "$root/cli/target/quick"
 fi
-# The optimising compiler would take nearly half of a build's processor time, and not win it back.
-export MAVEN_OPTS="${MAVEN_OPTS:--XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC}"
+# The optimising compiler would take nearly half of a build's processor time, and not win it back. Error Prone's classes
+# are loaded anew for each of sixty compilations, and would be verified each time.
+lean='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
+export MAVEN_OPTS="${MAVEN_OPTS:-$lean}"
 [ -n "$tests" ] && [ "$quick" != program ] || exec "$mvn" "$@"
 
 mkdir -p "$root/target"

@@ -226,12 +226,13 @@
           <configuration>
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
+            <proc>none</proc>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:FutureReturnValueIgnored:OFF -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:EffectivelyPrivate:OFF -Xep:StringSplitter:OFF -Xep:JavaUtilDate:OFF -Xep:OperatorPrecedence:OFF -Xep:UnusedVariable:ERROR</arg>
+              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:FutureReturnValueIgnored:OFF -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:EffectivelyPrivate:OFF -Xep:StringSplitter:OFF -Xep:JavaUtilDate:OFF -Xep:OperatorPrecedence:OFF -Xep:UnusedVariable:ERROR -Xep:WildcardImport:ERROR</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${version.errorprone}</version></path>
@@ -268,14 +269,6 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
           <version>3.5.0</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-checkstyle-plugin</artifactId>
-          <version>3.6.0</version>
-          <dependencies>
-            <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>10.26.1</version></dependency>
-          </dependencies>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -368,32 +361,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-checkstyle-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>shape</id>
-            <phase>verify</phase>
-            <goals><goal>check</goal></goals>
-            <configuration>
-              <sourceDirectories>
-                <sourceDirectory>src/main/java</sourceDirectory>
-              </sourceDirectories>
-              <includeTestSourceDirectory>true</includeTestSourceDirectory>
-              <consoleOutput>true</consoleOutput>
-              <violationSeverity>error</violationSeverity>
-              <checkstyleRules>
-                <module name="Checker">
-                  <module name="TreeWalker">
-                    <module name="AvoidStarImport"/>
-                  </module>
-                </module>
-              </checkstyleRules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
@@ -406,7 +373,6 @@
       </activation>
       <properties>
         <spotless.check.skip>true</spotless.check.skip>
-        <checkstyle.skip>true</checkstyle.skip>
         <enforcer.skip>true</enforcer.skip>
         <license.skipAddThirdParty>true</license.skipAddThirdParty>
       </properties>
@@ -418,7 +384,6 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <showWarnings>false</showWarnings>
-                <proc>none</proc>
                 <compilerArgs combine.self="override">
                   <arg>-Xlint:none</arg>
                 </compilerArgs>
