@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param log sizes and limits of the log
 /// @param snapshots when a snapshot is taken, and what is kept
 /// @param cipher encrypts the log; null for a cluster without encryption
-/// @param longestRetry the limit of the leader's growing pauses between calls of a manager that fails; 5 s as in Ratis
+/// @param pauses after failures
 public record RaftSettings(
         Member member,
         Path directory,
@@ -29,8 +29,7 @@ public record RaftSettings(
         LogLimits log,
         Snapshots snapshots,
         @Nullable LogCipher cipher,
-        Duration longestRetry) {
-    public static final Duration LONGEST_RETRY = Duration.ofSeconds(5);
+        Pauses pauses) {
 
     /// Without encryption.
     public RaftSettings(
@@ -40,7 +39,7 @@ public record RaftSettings(
             Elections elections,
             LogLimits log,
             Snapshots snapshots) {
-        this(member, directory, tls, elections, log, snapshots, null, LONGEST_RETRY);
+        this(member, directory, tls, elections, log, snapshots, null, Pauses.DEFAULT);
     }
 
     /// @param cluster the cluster; its group id is made from it, so that two clusters never mix
@@ -80,6 +79,14 @@ public record RaftSettings(
                         Duration.ofMillis(1500),
                         Duration.ofMillis(300),
                         Duration.ofMillis(900));
+    }
+
+    /// Pauses after failures; the defaults are those of Ratis.
+    ///
+    /// @param longestRetry the limit of the leader's growing pauses between calls of a manager that fails; 5 s
+    /// @param afterStepDown before a leader that lost its majority begins an election; 10 s
+    public record Pauses(Duration longestRetry, Duration afterStepDown) {
+        public static final Pauses DEFAULT = new Pauses(Duration.ofSeconds(5), Duration.ofSeconds(10));
     }
 
     /// @param segmentBytes a segment file's largest size; 8 MiB
@@ -132,25 +139,25 @@ public record RaftSettings(
 
     public RaftSettings withElections(Elections other) {
         return new RaftSettings(
-                member, directory, tls, other, log, snapshots, cipher, longestRetry);
+                member, directory, tls, other, log, snapshots, cipher, pauses);
     }
 
     public RaftSettings withLog(LogLimits other) {
         return new RaftSettings(
-                member, directory, tls, elections, other, snapshots, cipher, longestRetry);
+                member, directory, tls, elections, other, snapshots, cipher, pauses);
     }
 
     public RaftSettings withSnapshots(Snapshots other) {
         return new RaftSettings(
-                member, directory, tls, elections, log, other, cipher, longestRetry);
+                member, directory, tls, elections, log, other, cipher, pauses);
     }
 
     public RaftSettings withCipher(@Nullable LogCipher other) {
         return new RaftSettings(
-                member, directory, tls, elections, log, snapshots, other, longestRetry);
+                member, directory, tls, elections, log, snapshots, other, pauses);
     }
 
-    public RaftSettings withLongestRetry(Duration other) {
+    public RaftSettings withPauses(Pauses other) {
         return new RaftSettings(member, directory, tls, elections, log, snapshots, cipher, other);
     }
 

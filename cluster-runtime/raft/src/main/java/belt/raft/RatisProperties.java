@@ -44,6 +44,7 @@ final class RatisProperties {
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(keys, time(Duration.ofMillis(20)));
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(keys, time(Duration.ofMillis(60)));
         }
+        pauses(keys, settings.pauses());
         log(keys, settings.log());
         snapshots(keys, settings.snapshots());
         memory(keys, settings.log());
@@ -61,7 +62,11 @@ final class RatisProperties {
         GrpcConfigKeys.Server.setHost(keys, settings.member().bindHost());
         GrpcConfigKeys.Server.setPort(keys, settings.member().bindPort());
         GrpcConfigKeys.setMessageSizeMax(keys, SizeInBytes.valueOf(APPEND_BYTES_MAX + (1 << 20)));
-        long longest = settings.longestRetry().toMillis();
+    }
+
+    private static void pauses(RaftProperties keys, RaftSettings.Pauses pauses) {
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(keys, time(pauses.afterStepDown()));
+        long longest = pauses.longestRetry().toMillis();
         // pairs of a pause and how often it is used
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(
                 keys, "1ms,10, " + Math.min(1000, longest) + "ms,20, " + longest + "ms,1000");

@@ -9,14 +9,14 @@ import java.time.Duration;
 /// spec.
 ///
 /// @param elections of the managers
-/// @param raftRetry the leader's longest pause between calls of a manager that fails
+/// @param raftPauses of a manager after failures
 /// @param dispatcher of the leader towards nodes
 /// @param reconnects of a node without a session
 /// @param roleRetry the pause before a manager asks again to join or leave the Raft group
 /// @param leaderWait how long a request to the API waits for a leader
 public record Timers(
         RaftSettings.Elections elections,
-        Duration raftRetry,
+        RaftSettings.Pauses raftPauses,
         DispatcherSettings dispatcher,
         ReconnectPauses reconnects,
         Duration roleRetry,
@@ -25,17 +25,17 @@ public record Timers(
     public static final Timers DEFAULT =
             new Timers(
                     RaftSettings.Elections.DEFAULT,
-                    RaftSettings.LONGEST_RETRY,
+                    RaftSettings.Pauses.DEFAULT,
                     DispatcherSettings.DEFAULT,
                     ReconnectPauses.DEFAULT,
                     Duration.ofSeconds(2),
                     Duration.ofSeconds(10));
 
     public Timers withElections(RaftSettings.Elections other) {
-        return new Timers(other, raftRetry, dispatcher, reconnects, roleRetry, leaderWait);
+        return new Timers(other, raftPauses, dispatcher, reconnects, roleRetry, leaderWait);
     }
 
     public Timers withLeaderWait(Duration other) {
-        return new Timers(elections, raftRetry, dispatcher, reconnects, roleRetry, other);
+        return new Timers(elections, raftPauses, dispatcher, reconnects, roleRetry, other);
     }
 }

@@ -167,7 +167,7 @@ public final class ManagerRole implements AutoCloseable {
                                 managers));
         return RaftSettings.of(member, folder(config), tls)
                 .withElections(config.timers().elections())
-                .withLongestRetry(config.timers().raftRetry())
+                .withPauses(config.timers().raftPauses())
                 .withCipher(logKey == null ? null : new DiskCipher(logKey, new SecureRandom()));
     }
 
