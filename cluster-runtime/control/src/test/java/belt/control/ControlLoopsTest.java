@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /// The loops on their own threads, with a log on another one.
 class ControlLoopsTest {
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
     private final ControlLoops loops = new ControlLoops(cluster.store, cluster.log, cluster.clock);
     private final AtomicBoolean stop = new AtomicBoolean();
 

@@ -32,16 +32,16 @@ import java.util.function.Consumer;
 /// A cluster with random events, in an order determined by a seed: loops run in any order, the log is slow, nodes come
 /// and go, leaders change.
 final class Simulation {
-    final FakeCluster cluster = new FakeCluster();
+    final SteppedCluster cluster = new SteppedCluster();
     private final Random random;
-    private final Consumer<FakeCluster> always;
-    private final Consumer<FakeCluster> caughtUp;
+    private final Consumer<SteppedCluster> always;
+    private final Consumer<SteppedCluster> caughtUp;
     private final boolean lossy;
     private int names;
 
     /// @param always checked after every event
     /// @param caughtUp checked from time to time, when the loops and the log have processed everything
-    Simulation(long seed, Consumer<FakeCluster> always, Consumer<FakeCluster> caughtUp) {
+    Simulation(long seed, Consumer<SteppedCluster> always, Consumer<SteppedCluster> caughtUp) {
         this.caughtUp = caughtUp;
         this.random = new Random(seed);
         this.always = always;

@@ -52,7 +52,7 @@ class SimulationTest {
                         cluster -> cluster.store.read(SimulationTest::oneInEachSlot));
         simulation.run(EVENTS);
         simulation.heal();
-        FakeCluster cluster = simulation.cluster;
+        SteppedCluster cluster = simulation.cluster;
         for (Service service : cluster.store.read(view -> List.copyOf(view.services()))) {
             cluster.store.read(view -> converged(view, service));
         }
@@ -64,7 +64,7 @@ class SimulationTest {
     }
 
     /// Holds at any time, except for failed proposals that are committed later, which no loop can foresee.
-    private static void noNodeIsOverfull(FakeCluster cluster) {
+    private static void noNodeIsOverfull(SteppedCluster cluster) {
         if (!cluster.log.late()) {
             cluster.store.read(SimulationTest::noNodeIsOverfull);
         }

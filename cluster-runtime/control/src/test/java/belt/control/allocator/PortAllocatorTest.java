@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.ControlProblem;
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.core.RandomId;
 import belt.model.EndpointMode;
 import belt.model.EndpointSpec;
@@ -20,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PortAllocatorTest {
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
 
     private static PortConfig ingress(int target, int published) {
         return new PortConfig("", Protocol.TCP, target, published, PublishMode.INGRESS);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.ControlProblem;
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.control.ops.ClusterOps;
 import belt.control.ops.NodeOps;
 import belt.control.roles.RaftMembership;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RootRotationTest {
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
     private final ClusterCa former = ClusterCa.create(cluster.clock);
     private final ClusterOps ops =
             new ClusterOps(

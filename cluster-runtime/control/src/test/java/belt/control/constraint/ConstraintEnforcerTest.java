@@ -2,8 +2,8 @@ package belt.control.constraint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.model.Node;
 import belt.model.NodeSpec;
 import belt.model.Placement;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class ConstraintEnforcerTest {
     @Test
     void rejectsTasksWhoseNodeLostItsLabel() {
-        var cluster = new FakeCluster();
+        var cluster = new SteppedCluster();
         Node first = cluster.join(Specs.node("a", Map.of("zone", "a"), Specs.resources(4, 1024)));
         cluster.lead();
         cluster.settle();

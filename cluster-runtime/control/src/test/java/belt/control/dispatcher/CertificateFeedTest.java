@@ -3,8 +3,8 @@ package belt.control.dispatcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.Message;
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.model.Cluster;
 import belt.model.Node;
 import belt.model.NodeId;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class CertificateFeedTest {
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
     private final ClusterCa former = ClusterCa.create(cluster.clock);
     private final ClusterCa next = ClusterCa.create(cluster.clock);
     private final RootRotation rotation =

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.Message;
 import belt.api.Protocol;
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.control.ops.OperatorOps;
 import belt.model.Node;
 import belt.model.NodeId;
@@ -53,7 +53,7 @@ class DispatcherTest {
     /// would stay down.
     @Test
     void aSilentNodeHasToConnectAgain() throws Exception {
-        var cluster = new FakeCluster();
+        var cluster = new SteppedCluster();
         Node node = cluster.join(Specs.node("node1"));
         var impatient =
                 new DispatcherSettings(
@@ -69,7 +69,7 @@ class DispatcherTest {
 
     @Test
     void heartbeatsAreAnsweredWhileTheStoreIsBusy() throws Exception {
-        var cluster = new FakeCluster();
+        var cluster = new SteppedCluster();
         Node node = cluster.join(Specs.node("node1"));
         try (var dispatcher = dispatcher(cluster, DispatcherSettings.DEFAULT)) {
             dispatcher.start();
@@ -88,7 +88,7 @@ class DispatcherTest {
         }
     }
 
-    private static Dispatcher dispatcher(FakeCluster cluster, DispatcherSettings settings) {
+    private static Dispatcher dispatcher(SteppedCluster cluster, DispatcherSettings settings) {
         var managers = new ManagerDirectory(cluster.store, Optional::empty);
         return new Dispatcher(
                 cluster.store,
@@ -115,7 +115,7 @@ class DispatcherTest {
 
     @Test
     void everyNodeLearnsWhomToRefuse() throws Exception {
-        var cluster = new FakeCluster();
+        var cluster = new SteppedCluster();
         cluster.propose(new Action.PutCluster(Specs.cluster(ClusterCa.create(cluster.clock)), 0));
         Node early = cluster.join(Specs.withOperators(Specs.node("early")));
         Node late = cluster.join(Specs.withOperators(Specs.node("late")));

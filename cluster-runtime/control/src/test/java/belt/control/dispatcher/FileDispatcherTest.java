@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.Message.FileReply;
 import belt.api.Message.FileRequest;
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.control.ops.FileOps;
 import belt.core.Bytes;
 import belt.core.codec.RecordCodec;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class FileDispatcherTest {
     private static final Bytes CONTENT = Bytes.of(new byte[] {1, 2, 3});
 
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
     private final FileDispatcher desk = new FileDispatcher(cluster.store);
     private Node old;
     private Node node;

@@ -6,8 +6,8 @@ import belt.api.Message;
 import belt.api.Message.NetworkDelivery;
 import belt.api.Message.NetworkUpdate;
 import belt.api.Message.NetworksApplied;
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.core.RandomId;
 import belt.core.codec.RecordCodec;
 import belt.model.AttachedContainer;
@@ -50,7 +50,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NetworkFeedTest {
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
     private final NetworkFeed feed = new NetworkFeed(cluster.store);
     private final DrainGate gate = new DrainGate(feed, DispatcherSettings.DEFAULT.linger());
     private final Map<NodeId, Told> told = new LinkedHashMap<>();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.Message;
 import belt.api.Protocol;
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.model.Availability;
 import belt.model.Node;
 import belt.model.NodeDescription;
@@ -28,7 +28,7 @@ class NodeLivenessTest {
             PERIOD.multipliedBy(DispatcherSettings.DEFAULT.graceBeats()).toNanos();
     private static final long CHECK = Duration.ofSeconds(1).toNanos();
 
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
     private final NodeLiveness liveness =
             new NodeLiveness(cluster.store, cluster.log, DispatcherSettings.DEFAULT);
     private final Link link = new Link();

@@ -3,8 +3,8 @@ package belt.control.dispatcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.Message;
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.core.Secret;
 import belt.core.codec.RecordCodec;
 import belt.model.Cluster;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SessionTest {
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
     private Session session;
 
     private record Link(NodeId nodeId) implements NodeLink {

@@ -3,8 +3,8 @@ package belt.control.dispatcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.Message.TaskUpdate;
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.model.NodeId;
 import belt.model.ServiceId;
 import belt.model.TaskState;
@@ -19,7 +19,7 @@ class StatusIntakeTest {
     @Test
     void storesManyReportsInSmallTransactions() {
         int many = 2 * StatusIntake.REPORTS_PER_CHANGE + 1;
-        var cluster = new FakeCluster();
+        var cluster = new SteppedCluster();
         NodeId node = cluster.join(Specs.node("node1")).id();
         cluster.lead();
         ServiceId web = cluster.create(Specs.replicated("web", many));

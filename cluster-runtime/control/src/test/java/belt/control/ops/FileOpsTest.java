@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.ControlProblem;
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.core.BeltException;
 import belt.core.ByteSize;
 import belt.core.Bytes;
@@ -33,7 +33,7 @@ class FileOpsTest {
     private static final String CONTENT = "correct horse battery staple";
     private static final ManagerPeer PEER = new ManagerPeer("a:1", "a:2", "a:3");
 
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
     private final FileOps files = new FileOps(cluster.store, cluster.log);
     private final ServiceOps services =
             new ServiceOps(cluster.store, cluster.log, (_, _, _) -> List.of(), cluster.clock);

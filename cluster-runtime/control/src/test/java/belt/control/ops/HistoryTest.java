@@ -2,8 +2,8 @@ package belt.control.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.core.Bytes;
 import belt.model.Edit;
 import belt.model.FileKind;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class HistoryTest {
     private static final ChangeAuthor ADA = new ChangeAuthor("ada", "belt config create");
 
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
     private final FileOps files = new FileOps(cluster.store, cluster.log);
 
     @BeforeEach

@@ -8,8 +8,8 @@ import belt.api.Message.AttachRequest;
 import belt.api.Message.DetachRequest;
 import belt.api.Message.FindNetwork;
 import belt.control.ControlProblem;
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.model.AttachedContainer;
@@ -44,7 +44,7 @@ class NetworkOpsTest {
     private static final ManagerPeer PEER = new ManagerPeer("a:1", "a:2", "a:3");
     private static final String INVALID = "rpc error: code = InvalidArgument desc = ";
 
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
     private final NetworkOps networks = new NetworkOps(cluster.store, cluster.log);
     private final ServiceOps services =
             new ServiceOps(

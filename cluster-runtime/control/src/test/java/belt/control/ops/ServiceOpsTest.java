@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.ControlProblem;
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.core.BeltException;
 import belt.model.Service;
 import belt.model.ServiceId;
@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ServiceOpsTest {
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
     private final ServiceOps services =
             new ServiceOps(cluster.store, cluster.log, (_, _, _) -> List.of(), cluster.clock);
 

@@ -2,8 +2,8 @@ package belt.control.orchestrator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.model.NodeId;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /// A node whose engine is dead holds no containers, and keeps its processes.
 class DeadEngineTest {
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
     private NodeId first;
     private NodeId second;
 

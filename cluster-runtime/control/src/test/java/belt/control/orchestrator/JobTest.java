@@ -2,8 +2,8 @@ package belt.control.orchestrator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.model.Availability;
 import belt.model.NodeId;
 import belt.model.RestartCondition;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class JobTest {
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
     private NodeId first;
     private NodeId second;
 

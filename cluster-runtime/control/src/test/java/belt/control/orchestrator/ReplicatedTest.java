@@ -2,8 +2,8 @@ package belt.control.orchestrator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.control.slot.ServiceSlots;
 import belt.model.Availability;
 import belt.model.NodeId;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ReplicatedTest {
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
     private NodeId first;
     private NodeId second;
     private NodeId third;

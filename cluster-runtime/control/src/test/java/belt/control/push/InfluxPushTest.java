@@ -2,8 +2,8 @@ package belt.control.push;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.pki.ClusterCa;
 import belt.store.Action;
 import com.sun.net.httpserver.HttpServer;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class InfluxPushTest {
     private static final Duration PERIOD = Duration.ofMillis(20);
 
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
     private final LinkedBlockingQueue<String> received = new LinkedBlockingQueue<>();
 
     private void send(String url) {

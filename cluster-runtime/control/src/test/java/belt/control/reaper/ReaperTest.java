@@ -2,8 +2,8 @@ package belt.control.reaper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.model.NodeId;
 import belt.model.ServiceId;
 import belt.model.TaskState;
@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class ReaperTest {
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
 
     private void lead() {
         cluster.lead();

@@ -2,8 +2,8 @@ package belt.control.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.model.Meta;
 import belt.model.Network;
 import belt.model.NetworkSpec;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /// The requirements of networks and privileges for nodes.
 class NetworkNeedsTest {
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
 
     private void lead() {
         cluster.lead();

@@ -2,8 +2,8 @@ package belt.control.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.model.Availability;
 import belt.model.EndpointMode;
 import belt.model.EndpointSpec;
@@ -34,7 +34,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SchedulerTest {
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
 
     private Node join(String name, String zone) {
         return cluster.join(Specs.node(name, Map.of("zone", zone), Specs.resources(4, 8192)));

@@ -2,8 +2,8 @@ package belt.control.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.control.FakeCluster;
 import belt.control.Specs;
+import belt.control.SteppedCluster;
 import belt.control.allocator.PortAllocator;
 import belt.control.ops.ServiceOps;
 import belt.model.FailureAction;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class UpdaterTest {
-    private final FakeCluster cluster = new FakeCluster();
+    private final SteppedCluster cluster = new SteppedCluster();
 
     @BeforeEach
     void threeNodes() {

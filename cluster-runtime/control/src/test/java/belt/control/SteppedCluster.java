@@ -28,8 +28,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// A store with manually driven control loops, and agents that bring their tasks to the desired state.
-public final class FakeCluster {
+/// The real store and control loops, run step by step on a manual clock, with agents that bring their tasks to the desired
+/// state.
+public final class SteppedCluster {
     public final FakeClock clock = new FakeClock();
     public final Store store = new Store();
     public final FakeLog log = new FakeLog(store, clock);
