@@ -27,6 +27,7 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-client</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-http</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
@@ -77,6 +78,10 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

@@ -28,15 +28,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- the cluster in memory, of which the command line asks too -->
+          <!-- raw clients and engines, for the daemon's tests too -->
           <execution>
             <goals><goal>test-jar</goal></goals>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -2,20 +2,16 @@ package belt.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.http.dto.Fields;
-import belt.http.dto.ServiceSpecReader;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiServer;
-import belt.http.server.ClientRights;
 import belt.http.server.Listener;
 import belt.http.server.Permission;
 import belt.http.server.Router;
 import belt.http.swarm.OwnInfo;
-import belt.http.testkit.FakeCluster;
 import belt.http.testkit.FakeLogs;
+import belt.http.testkit.StoredCluster;
 import belt.http.testkit.TlsCaller;
-import belt.model.OperatorCertificate;
 import belt.pki.CertificateRole;
 import belt.pki.CheckingTrustManager;
 import belt.pki.ClusterCa;
@@ -30,7 +26,6 @@ import belt.pki.Pem;
 import belt.pki.TlsContexts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,25 +41,17 @@ import org.junit.jupiter.api.Test;
 /// Who may send which request, for every route that there is. The server's TLS accepts any certificate here, so that only
 /// the API itself decides.
 class RightsTest {
-    private static final String WEB =
-            """
-            {"Name":"private","TaskTemplate":{"ContainerSpec":{"Image":"x","Env":["A=hidden"]}}}\
-            """;
-
     private static final Duration YEAR = Duration.ofDays(365);
 
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
     private final OperatorCa operators = OperatorCa.create(InstantSource.system());
     private final ClusterCa nodes = ClusterCa.create(InstantSource.system());
-    private final FakeCluster cluster = new FakeCluster();
+    private final StoredCluster cluster = new StoredCluster();
     private Router api;
     private ApiServer server;
 
     @BeforeEach
     void begin() {
-        cluster.initWithOthers();
-        cluster.createService(
-                ServiceSpecReader.read(Fields.parse(WEB.getBytes(StandardCharsets.UTF_8))));
         api =
                 DockerApi.of(
                         Engine.none(),
@@ -118,10 +105,6 @@ class RightsTest {
         return TlsCaller.connect(
                 TlsContexts.client(client, List.of(operators.root())),
                 server.tlsAddress().orElseThrow());
-    }
-
-    private static String serial(Credentials client) {
-        return client.certificate().getSerialNumber().toString(16);
     }
 
     /// Every route, and requests that go to the engine.
@@ -196,44 +179,6 @@ class RightsTest {
         assertThat(api.routes())
                 .filteredOn(route -> !route.method().matches("GET|HEAD"))
                 .noneMatch(route -> route.needed() == Permission.READ);
-    }
-
-    @Test
-    void readersSeeTheClusterAndAdministratorsItsTokens() throws Exception {
-        try (TlsCaller reader = connect(operator(OperatorRole.READ));
-                TlsCaller admin = connect(operator(OperatorRole.ADMIN));
-                TlsCaller manager = connect(node(CertificateRole.MANAGER))) {
-            assertThat(reader.ask("GET", "/v1.44/services", "").body()).contains("\"private\"");
-            assertThat(reader.ask("GET", "/info", "").body()).contains("TrustRoot");
-            assertThat(reader.ask("GET", "/v1.44/swarm", "").status()).isEqualTo(403);
-            assertThat(admin.ask("GET", "/swarm", "").body()).contains("SWMTKN");
-            assertThat(manager.ask("GET", "/swarm", "").body()).contains("SWMTKN");
-        }
-    }
-
-    @Test
-    void aRevokedCertificateIsRefusedOnAnOpenConnection() throws Exception {
-        Credentials ada = operator(OperatorRole.ADMIN);
-        try (TlsCaller open = connect(ada);
-                TlsCaller manager = connect(node(CertificateRole.MANAGER))) {
-            assertThat(open.ask("GET", "/nodes", "").status()).isEqualTo(200);
-            String forwarded = ClientRights.OPERATOR + ": " + serial(ada) + "\r\n";
-            assertThat(manager.ask("GET", "/nodes", forwarded).status()).isEqualTo(200);
-
-            Instant made = Instant.now();
-            cluster.addOperator(
-                    new OperatorCertificate(
-                            serial(ada), "ada", "admin", made, made.plus(YEAR), null));
-            cluster.revokeOperator(serial(ada));
-
-            for (String path : List.of("/nodes", "/_ping", "/containers/json")) {
-                TlsCaller.Answer answer = open.ask("GET", path, "");
-                assertThat(answer.status()).isEqualTo(403);
-                assertThat(answer.body()).contains("the certificate of operator ada was revoked");
-            }
-            assertThat(manager.ask("GET", "/nodes", forwarded).body()).contains("was revoked");
-            assertThat(manager.ask("GET", "/nodes", "").status()).isEqualTo(200);
-        }
     }
 
     @Test

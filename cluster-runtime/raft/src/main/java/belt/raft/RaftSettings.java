@@ -86,7 +86,8 @@ public record RaftSettings(
     /// @param longestRetry the limit of the leader's growing pauses between calls of a manager that fails; 5 s
     /// @param afterStepDown before a leader that lost its majority begins an election; 10 s
     public record Pauses(Duration longestRetry, Duration afterStepDown) {
-        public static final Pauses DEFAULT = new Pauses(Duration.ofSeconds(5), Duration.ofSeconds(10));
+        public static final Pauses DEFAULT =
+                new Pauses(Duration.ofSeconds(5), Duration.ofSeconds(10));
     }
 
     /// @param segmentBytes a segment file's largest size; 8 MiB
@@ -138,8 +139,7 @@ public record RaftSettings(
     }
 
     public RaftSettings withElections(Elections other) {
-        return new RaftSettings(
-                member, directory, tls, other, log, snapshots, cipher, pauses);
+        return new RaftSettings(member, directory, tls, other, log, snapshots, cipher, pauses);
     }
 
     public RaftSettings withLog(LogLimits other) {
@@ -148,13 +148,11 @@ public record RaftSettings(
     }
 
     public RaftSettings withSnapshots(Snapshots other) {
-        return new RaftSettings(
-                member, directory, tls, elections, log, other, cipher, pauses);
+        return new RaftSettings(member, directory, tls, elections, log, other, cipher, pauses);
     }
 
     public RaftSettings withCipher(@Nullable LogCipher other) {
-        return new RaftSettings(
-                member, directory, tls, elections, log, snapshots, other, pauses);
+        return new RaftSettings(member, directory, tls, elections, log, snapshots, other, pauses);
     }
 
     public RaftSettings withPauses(Pauses other) {

@@ -65,7 +65,8 @@ final class RatisProperties {
     }
 
     private static void pauses(RaftProperties keys, RaftSettings.Pauses pauses) {
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(keys, time(pauses.afterStepDown()));
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
+                keys, time(pauses.afterStepDown()));
         long longest = pauses.longestRetry().toMillis();
         // pairs of a pause and how often it is used
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(

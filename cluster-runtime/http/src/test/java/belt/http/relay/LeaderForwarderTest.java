@@ -16,10 +16,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,18 +25,12 @@ class LeaderForwarderTest {
     private static final InetSocketAddress ANY_PORT =
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
-    @TempDir private static Path keys;
-    private static Certificates certificates;
+    private static final Certificates CERTIFICATES = new Certificates();
     @TempDir private Path folder;
-
-    @BeforeAll
-    static void makeKeys() throws Exception {
-        certificates = Certificates.create(keys);
-    }
 
     private static ApiServer leader(AtomicInteger connections) throws Exception {
         return ApiServer.start(
-                List.of(new Listener.Tls(ANY_PORT, certificates.server())),
+                List.of(new Listener.Tls(ANY_PORT, CERTIFICATES.server())),
                 "Docker/0.1.0",
                 Duration.ofSeconds(5),
                 exchange -> {
@@ -67,7 +59,7 @@ class LeaderForwarderTest {
     }
 
     private ApiServer follower(InetSocketAddress leader) {
-        LeaderForwarder forwarder = new LeaderForwarder(() -> clientContext(), Duration.ZERO);
+        LeaderForwarder forwarder = new LeaderForwarder(CERTIFICATES::client, Duration.ZERO);
         return ApiServer.start(
                 List.of(new Listener.Unix(folder.resolve("s"), "belt")),
                 "Docker/0.1.0",
@@ -75,14 +67,6 @@ class LeaderForwarderTest {
                 exchange ->
                         forwarder.forward(
                                 exchange, leader, () -> true, new ChangeAuthor("ada", "x")));
-    }
-
-    private static SSLContext clientContext() {
-        try {
-            return certificates.client();
-        } catch (Exception e) {
-            throw new AssertionError(e);
-        }
     }
 
     @Test
@@ -117,7 +101,7 @@ class LeaderForwarderTest {
             String answer;
             try (SSLSocket socket =
                     (SSLSocket)
-                            certificates
+                            CERTIFICATES
                                     .stranger()
                                     .getSocketFactory()
                                     .createSocket(address.getAddress(), address.getPort())) {

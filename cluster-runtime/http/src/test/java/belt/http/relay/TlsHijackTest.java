@@ -24,7 +24,7 @@ class TlsHijackTest {
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
     void outputGoesOnAfterTheEndOfTheInput(String version) throws Exception {
-        Certificates certificates = Certificates.create(folder);
+        Certificates certificates = new Certificates();
         ScriptedEngine.Script count =
                 (_, c) -> {
                     c.send("HTTP/1.1 101 UPGRADED\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n");

@@ -7,13 +7,14 @@ import belt.http.server.ApiServer;
 import belt.http.server.ClientRights;
 import belt.http.server.Listener;
 import belt.http.server.Router;
-import belt.http.testkit.FakeCluster;
 import belt.http.testkit.RawClient;
+import belt.http.testkit.StoredCluster;
 import belt.model.Availability;
 import belt.model.Node;
 import belt.model.NodeSpec;
 import belt.model.NodeState;
 import belt.model.NodeStatus;
+import belt.store.Action;
 import belt.store.Change;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,22 +26,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EventsApiTest {
     @TempDir private Path folder;
-    private final FakeCluster cluster = new FakeCluster();
+    private final StoredCluster cluster = new StoredCluster();
     private final AtomicReference<Instant> now =
             new AtomicReference<>(Instant.ofEpochSecond(1_000));
     private final InstantSource clock = () -> Objects.requireNonNull(now.get());
     private final EventLog log = new EventLog(cluster, clock);
-
-    @BeforeEach
-    void init() {
-        cluster.initWithOthers();
-    }
 
     private Node worker() {
         return cluster.store()
@@ -54,10 +49,8 @@ class EventsApiTest {
     private void change(long second, Availability availability) {
         now.set(Instant.ofEpochSecond(second));
         Node node = worker();
-        cluster.updateNode(
-                node.id(),
-                node.meta().version(),
-                new NodeSpec("", Map.of(), node.role(), availability));
+        var spec = new NodeSpec("", Map.of(), node.role(), availability);
+        cluster.apply(new Action.SetNodeSpec(node.id(), spec, node.meta().version()));
         log.refresh();
     }
 

@@ -24,8 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import javax.net.ssl.SSLContext;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,7 +34,7 @@ class LeaderChangeTest {
             new LocalNode.Standing.Leaderless(new Store());
 
     @TempDir private Path folder;
-    private Certificates certificates;
+    private final Certificates certificates = new Certificates();
     private final AtomicInteger looks = new AtomicInteger();
     private final CountDownLatch ended = new CountDownLatch(1);
 
@@ -88,11 +86,6 @@ class LeaderChangeTest {
         }
     }
 
-    @BeforeEach
-    void makeKeys() throws Exception {
-        certificates = Certificates.create(folder);
-    }
-
     private ApiServer manager(Duration timeout, LocalNode.Standing... turns) {
         return ApiServer.start(
                 List.of(new Listener.Unix(folder.resolve("s"), "belt")),
@@ -102,17 +95,9 @@ class LeaderChangeTest {
                         Engine.none(),
                         new Turns(looks, List.of(turns)),
                         new FakeLogs(),
-                        new LeaderForwarder(this::clientContext, timeout),
+                        new LeaderForwarder(certificates::client, timeout),
                         new OwnInfo("n", "0.1.0", 1, 1, List.of()),
                         InstantSource.system()));
-    }
-
-    private SSLContext clientContext() {
-        try {
-            return certificates.client();
-        } catch (Exception e) {
-            throw new AssertionError(e);
-        }
     }
 
     private ApiServer leader() throws Exception {

@@ -3,15 +3,13 @@ package belt.http.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.http.DockerApi;
-import belt.http.dto.Fields;
-import belt.http.dto.ServiceSpecReader;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiServer;
 import belt.http.server.Listener;
-import belt.http.testkit.FakeCluster;
 import belt.http.testkit.FakeLogs;
 import belt.http.testkit.RawClient;
+import belt.http.testkit.StoredCluster;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -31,14 +29,12 @@ class ListQueriesTest {
             """;
 
     @TempDir private Path folder;
-    private final FakeCluster cluster = new FakeCluster();
+    private final StoredCluster cluster = new StoredCluster();
     private ApiServer server;
 
     @BeforeEach
     void begin() {
-        cluster.initWithOthers();
-        cluster.createService(
-                ServiceSpecReader.read(Fields.parse(WEB.getBytes(StandardCharsets.UTF_8))));
+        cluster.addService(WEB);
         var none =
                 new LeaderForwarder(
                         () -> {

@@ -1,18 +1,17 @@
 package belt.http.swarm;
 
+import static belt.model.TaskState.RUNNING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.http.dto.Fields;
 import belt.http.dto.MetricsText;
-import belt.http.dto.ServiceSpecReader;
 import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiError;
 import belt.http.server.ApiServer;
 import belt.http.server.ClientRights;
 import belt.http.server.Listener;
 import belt.http.server.Router;
-import belt.http.testkit.FakeCluster;
 import belt.http.testkit.RawClient;
+import belt.http.testkit.StoredCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -30,14 +29,12 @@ class MetricsApiTest {
             {"Name":"web","TaskTemplate":{"ContainerSpec":{"Image":"x"}},"Mode":{"Replicated":{"Replicas":3}}}\
             """;
 
-    private final FakeCluster cluster = new FakeCluster();
+    private final StoredCluster cluster = new StoredCluster();
     @TempDir private Path folder;
 
     @BeforeEach
     void begin() {
-        cluster.initWithOthers();
-        cluster.createService(
-                ServiceSpecReader.read(Fields.parse(WEB.getBytes(StandardCharsets.UTF_8))));
+        cluster.addService(WEB, RUNNING, RUNNING, RUNNING);
     }
 
     private String ask(String path) throws IOException {

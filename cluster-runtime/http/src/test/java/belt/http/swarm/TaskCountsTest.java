@@ -1,27 +1,25 @@
 package belt.http.swarm;
 
+import static belt.model.TaskState.COMPLETE;
+import static belt.model.TaskState.RUNNING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.http.dto.Fields;
 import belt.http.dto.ServiceJson;
-import belt.http.dto.ServiceSpecReader;
-import belt.http.testkit.FakeCluster;
+import belt.http.testkit.StoredCluster;
 import belt.model.Node;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.Service;
 import belt.model.ServiceId;
+import belt.model.TaskState;
 import belt.store.Action;
-import belt.store.Entry;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.util.List;
+import java.util.Collections;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TaskCountsTest {
-    private final FakeCluster cluster = new FakeCluster();
+    private final StoredCluster cluster = new StoredCluster();
 
     private long running(ServiceId id) {
         return cluster.store()
@@ -32,13 +30,11 @@ class TaskCountsTest {
     }
 
     private ServiceId web() {
-        cluster.initWithOthers();
         String body =
                 """
                 {"Name":"web","TaskTemplate":{"ContainerSpec":{"Image":"x"}},"Mode":{"Replicated":{"Replicas":3}}}\
                 """;
-        return cluster.createService(
-                ServiceSpecReader.read(Fields.parse(body.getBytes(StandardCharsets.UTF_8))));
+        return cluster.addService(body, RUNNING, RUNNING, RUNNING);
     }
 
     /// Such tasks report nothing to the cluster, which runs replacements.
@@ -48,7 +44,7 @@ class TaskCountsTest {
         assertThat(running(web)).isEqualTo(3);
         NodeId one = cluster.store().read(view -> view.nodes().iterator().next().id());
         var down = new Action.SetNodeDown(one, true, "heartbeat failure");
-        cluster.store().apply(new Entry(Instant.now(), List.of(List.of(down))));
+        cluster.apply(down);
         assertThat(running(web)).isEqualTo(2);
     }
 
@@ -66,7 +62,7 @@ class TaskCountsTest {
                         known.tls(),
                         known.beltVersion());
         var described = new Action.DescribeNode(one.id(), dead, "10.77.1.1");
-        cluster.store().apply(new Entry(Instant.now(), List.of(List.of(described))));
+        cluster.apply(described);
         assertThat(running(web)).isEqualTo(2);
     }
 
@@ -76,17 +72,14 @@ class TaskCountsTest {
         "'{\"ReplicatedJob\":{\"MaxConcurrent\":1,\"TotalCompletions\":1}}', 1, 1",
         "'{\"GlobalJob\":{}}', 0, 3"
     })
-    void jobsAreCountedAsTheDockerCommandReadsThem(String mode, long wanted, long completed) {
-        cluster.initWithOthers();
+    void jobsAreCountedAsTheDockerCommandReadsThem(String mode, long wanted, int completed) {
         String body =
                 "{\"Name\":\"migrate\",\"TaskTemplate\":{\"ContainerSpec\":{\"Image\":\"x\"}},\"Mode\":"
                         + mode
                         + "}";
         ServiceId job =
-                cluster.createService(
-                        ServiceSpecReader.read(
-                                Fields.parse(body.getBytes(StandardCharsets.UTF_8))));
-        cluster.complete(job);
+                cluster.addService(
+                        body, Collections.nCopies(completed, COMPLETE).toArray(TaskState[]::new));
         ServiceJson.Counts counts =
                 cluster.store().read(view -> TaskCounts.of(view, view.service(job).orElseThrow()));
 

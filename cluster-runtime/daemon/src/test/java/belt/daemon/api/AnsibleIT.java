@@ -1,4 +1,4 @@
-package belt.http;
+package belt.daemon.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -7,9 +7,11 @@ import belt.http.testkit.Program;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Ansible's modules for Docker Swarm are idempotent: a second run changes nothing.
+@Tag("full")
 class AnsibleIT extends ClusterCli {
     private static final String PLAYBOOK =
             """
@@ -19,7 +21,7 @@ class AnsibleIT extends ClusterCli {
               tasks:
                 - community.docker.docker_swarm:
                     state: present
-                    advertise_addr: 127.0.0.1
+                    advertise_addr: ADDRESS
                     default_addr_pool: [10.20.0.0/16]
                     subnet_size: 24
                     task_history_retention_limit: 4
@@ -53,7 +55,7 @@ class AnsibleIT extends ClusterCli {
                 Program.start(
                                 Map.of(
                                         "DOCKER_HOST",
-                                        "unix://" + folder.resolve("s"),
+                                        host(),
                                         "HOME",
                                         folder.toString(),
                                         "LC_ALL",
@@ -78,7 +80,7 @@ class AnsibleIT extends ClusterCli {
         assumeTrue(
                 Program.onPath("ansible-playbook"),
                 "Ansible is missing: apt-get install ansible python3-docker");
-        Files.writeString(folder.resolve("play.yaml"), PLAYBOOK);
+        Files.writeString(folder.resolve("play.yaml"), PLAYBOOK.replace("ADDRESS", node.address()));
         assertThat(play()).contains("ok=5    changed=5 ");
         assertThat(play()).contains("ok=5    changed=0 ");
     }

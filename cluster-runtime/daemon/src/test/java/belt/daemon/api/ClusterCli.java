@@ -1,78 +1,70 @@
-package belt.http;
+package belt.daemon.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import belt.http.relay.Engine;
-import belt.http.relay.LeaderForwarder;
-import belt.http.server.ApiServer;
-import belt.http.server.Listener;
-import belt.http.swarm.OwnInfo;
-import belt.http.testkit.FakeCluster;
-import belt.http.testkit.FakeLogs;
+import belt.daemon.testkit.TestCluster;
+import belt.daemon.testkit.TestNode;
 import belt.http.testkit.Program;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The stock docker command on the socket of an in-memory cluster without an engine.
+/// The stock docker command on the socket of a node without an engine, which is in no cluster yet.
 abstract class ClusterCli {
     @TempDir Path folder;
-    final FakeCluster cluster = new FakeCluster();
-    private ApiServer server;
+    @AutoClose final TestCluster cluster = TestCluster.builder().start();
+    final TestNode node = cluster.add();
 
     @BeforeEach
-    void start() {
+    void requireDocker() {
         assumeTrue(
                 Program.onPath("docker"),
                 "the docker command is missing: apt-get install docker-cli");
-        server =
-                ApiServer.start(
-                        List.of(new Listener.Unix(folder.resolve("s"), "belt")),
-                        "Docker/0.1.0",
-                        Duration.ofSeconds(10),
-                        DockerApi.of(
-                                Engine.none(),
-                                cluster,
-                                new FakeLogs(),
-                                new LeaderForwarder(
-                                        () -> {
-                                            throw new AssertionError("nothing is forwarded");
-                                        },
-                                        Duration.ZERO),
-                                new OwnInfo("node1", "0.1.0", 2, 1L << 30, List.of()),
-                                InstantSource.system()));
     }
 
-    @AfterEach
-    void stop() {
-        if (server != null) {
-            server.close();
-        }
+    /// For `DOCKER_HOST`.
+    String host() {
+        return "unix://" + node.socket();
+    }
+
+    /// Joins `node2` and `node3`.
+    void addWorkers() {
+        cluster.addWorker();
+        cluster.addWorker();
     }
 
     Program.Result docker(String... arguments) throws Exception {
         return docker(Map.of(), arguments);
     }
 
+    Program.Result dockerAt(TestNode other, String... arguments) throws Exception {
+        return docker(Map.of("DOCKER_HOST", "unix://" + other.socket()), arguments);
+    }
+
     private Program.Result docker(Map<String, String> more, String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of("docker"));
         command.addAll(List.of(arguments));
         var environment = new HashMap<>(more);
-        environment.put("DOCKER_HOST", "unix://" + folder.resolve("s"));
+        environment.putIfAbsent("DOCKER_HOST", host());
         environment.put("DOCKER_CONFIG", folder.toString());
         return Program.start(environment, command).feed(new byte[0]).await();
     }
 
     String run(String... arguments) throws Exception {
         return succeeded(docker(arguments));
+    }
+
+    /// As {@link #run}, with ids and tokens left as they are.
+    String verbatim(String... arguments) throws Exception {
+        Program.Result result = docker(arguments);
+        assertThat(result.exit()).as(result.toString()).isZero();
+        return result.out().strip();
     }
 
     /// As {@link #run}, with the requests of an older version of the API.

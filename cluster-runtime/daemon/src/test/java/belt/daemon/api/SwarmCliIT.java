@@ -1,11 +1,15 @@
-package belt.http;
+package belt.daemon.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Deadline;
 import belt.core.Secret;
+import belt.daemon.testkit.Await;
+import belt.daemon.testkit.TestNode;
 import belt.http.testkit.Program;
+import belt.http.testkit.RawClient;
+import belt.model.Cluster;
 import belt.model.Service;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -17,6 +21,9 @@ import org.junit.jupiter.api.Test;
 
 /// The stock docker command against the cluster's part of the API.
 class SwarmCliIT extends ClusterCli {
+    /// The command watches a service for so long before it calls it converged; 5 s unless set.
+    private static final String MONITOR = "1ms";
+
     @Test
     void aNodeOutsideAClusterSaysHowToGetIn() throws Exception {
         assertThat(refusal("node", "ls"))
@@ -27,32 +34,50 @@ class SwarmCliIT extends ClusterCli {
         assertThat(run("info", "--format", "{{json .Swarm}}"))
                 .startsWith("{\"NodeID\":\"\",\"NodeAddr\":\"\",\"LocalNodeState\":\"inactive\"");
         assertThat(refusal("swarm", "leave")).contains("This node is not part of a swarm");
-        assertThat(refusal("swarm", "join", "--token", "x", "10.0.0.1:2377"))
+        TestNode other = cluster.add();
+        other.init();
+        String former = cluster.workerToken().reveal();
+        Program.Result rotated = dockerAt(other, "swarm", "join-token", "--rotate", "worker");
+        assertThat(rotated.exit()).as(rotated.toString()).isZero();
+        assertThat(refusal("swarm", "join", "--token", former, other.joinAddress()))
                 .contains("A valid join token is necessary to join this cluster");
     }
 
     @Test
     void initPrintsTheJoinCommand() throws Exception {
-        assertThat(run("swarm", "init", "--advertise-addr", "10.77.1.1"))
-                .startsWith("Swarm initialized: current node (ID) is now a manager.")
-                .contains("    docker swarm join --token SWMTKN-1-digest-worker 10.77.1.1:2377");
+        String said = verbatim("swarm", "init", "--advertise-addr", node.address());
+        String worker = cluster.workerToken().reveal();
+        String join = "docker swarm join --token " + worker + " " + node.joinAddress();
+        assertThat(said)
+                .startsWith("Swarm initialized: current node (" + node.id() + ") is now a manager.")
+                .contains("    " + join);
         assertThat(refusal("swarm", "init")).contains("This node is already part of a swarm.");
-        assertThat(run("swarm", "join-token", "-q", "manager"))
-                .isEqualTo("SWMTKN-1-digest-manager");
-        assertThat(run("swarm", "join-token", "worker"))
-                .contains("docker swarm join --token SWMTKN-1-digest-worker 10.77.1.1:2377");
-        assertThat(run("swarm", "join-token", "--rotate", "-q", "worker"))
-                .isEqualTo("SWMTKN-1-digest-rotated");
+        assertThat(verbatim("swarm", "join-token", "worker")).contains(join);
+        String manager = verbatim("swarm", "join-token", "-q", "manager");
+        String rotated = verbatim("swarm", "join-token", "--rotate", "-q", "worker");
+        assertThat(rotated)
+                .startsWith("SWMTKN-1-")
+                .isNotIn(worker, manager)
+                .isEqualTo(cluster.workerToken().reveal());
+        assertThat(manager).isNotEqualTo(worker).isEqualTo(cluster.managerToken().reveal());
         assertThat(run("swarm", "update", "--task-history-limit", "3")).isEqualTo("Swarm updated.");
         assertThat(run("info", "--format", "{{json .Swarm}}"))
                 .matches(
-                        "\\{\"NodeID\":\"ID\",\"NodeAddr\":\"10.77.1.1\",\"LocalNodeState\":\"active\","
+                        "\\{\"NodeID\":\"ID\",\"NodeAddr\":\""
+                                + node.address()
+                                + "\",\"LocalNodeState\":\"active\","
                                 + "\"ControlAvailable\":true,\"Error\":\"\",\"RemoteManagers\":\\[\\{\"NodeID\":\"ID\","
-                                + "\"Addr\":\"10.77.1.1:2377\"}],\"Nodes\":1,\"Managers\":1,"
+                                + "\"Addr\":\""
+                                + node.joinAddress()
+                                + "\"}],\"Nodes\":1,\"Managers\":1,"
                                 + "\"Cluster\":\\{\"ID\":\"ID\".*")
                 .doesNotContain("JoinTokens");
-        assertThat(run("swarm", "update", "--autolock")).contains("SWMKEY-1-fake");
-        assertThat(run("swarm", "unlock-key", "-q")).isEqualTo("SWMKEY-1-fake");
+        String locked = verbatim("swarm", "update", "--autolock");
+        String key = verbatim("swarm", "unlock-key", "-q");
+        assertThat(key).startsWith("SWMKEY-1-");
+        assertThat(locked).contains(key);
+        Cluster stored = cluster.store().read(view -> Objects.requireNonNull(view.cluster()));
+        assertThat(Objects.requireNonNull(stored.lock()).key().reveal()).isEqualTo(key);
         assertThat(refusal("swarm", "leave"))
                 .contains("Removing the last manager erases all current state of the swarm.");
         assertThat(run("swarm", "leave", "--force")).isEqualTo("Node left the swarm.");
@@ -61,7 +86,7 @@ class SwarmCliIT extends ClusterCli {
     @Test
     void nodesAreListedShownAndChanged() throws Exception {
         run("swarm", "init");
-        cluster.addOthers();
+        addWorkers();
         assertThat(squeezed(run("node", "ls")))
                 .isEqualTo(
                         """
@@ -78,6 +103,7 @@ class SwarmCliIT extends ClusterCli {
                 .isEqualTo("drain");
         assertThat(run("node", "promote", "node2"))
                 .isEqualTo("Node node2 promoted to a manager in the swarm.");
+        Await.until("it is one", () -> node.api().requireNode("node2").manager());
         assertThat(refusal("node", "rm", "node3")).contains("is not down and can't be removed");
         assertThat(run("node", "rm", "--force", "node3")).isEqualTo("node3");
         assertThat(refusal("node", "inspect", "node3")).contains("node node3 not found");
@@ -86,7 +112,7 @@ class SwarmCliIT extends ClusterCli {
     @Test
     void servicesConvergeAndAreShown() throws Exception {
         run("swarm", "init");
-        cluster.addOthers();
+        addWorkers();
         Program.Result created =
                 docker(
                         "service",
@@ -101,6 +127,8 @@ class SwarmCliIT extends ClusterCli {
                         "a=b",
                         "--env",
                         "X=1",
+                        "--update-monitor",
+                        MONITOR,
                         "--constraint",
                         "node.role!=nobody",
                         "--no-resolve-image",
@@ -148,12 +176,26 @@ class SwarmCliIT extends ClusterCli {
     @Test
     void servicesAreScaledUpdatedRolledBackAndRemoved() throws Exception {
         run("swarm", "init");
-        run("service", "create", "-d", "--name", "web", "--no-resolve-image", "hello");
+        run(
+                "service",
+                "create",
+                "-d",
+                "--name",
+                "web",
+                "--update-monitor",
+                MONITOR,
+                "--no-resolve-image",
+                "hello");
         assertThat(run("service", "scale", "-d", "web=4")).contains("web scaled to 4");
+        cluster.awaitRunning("web", 4);
         assertThat(run("service", "ls", "--format", "{{.Name}} {{.Replicas}}"))
                 .isEqualTo("web 4/4");
         run("service", "update", "-d", "--no-resolve-image", "--image", "hello:2", "web");
         assertThat(run("service", "inspect", "--format", image(), "web")).isEqualTo("hello:2");
+        Await.until(
+                "all tasks are replaced",
+                () -> node.api().requireService("web").updateState(),
+                "completed"::equals);
         assertThat(run("service", "ps", "web")).contains(" \\_ web.1");
         run("service", "rollback", "-d", "web");
         assertThat(run("service", "inspect", "--format", image(), "web")).isEqualTo("hello:latest");
@@ -168,8 +210,18 @@ class SwarmCliIT extends ClusterCli {
     @Test
     void anUpdateThatMovesNoTaskConverges() throws Exception {
         run("swarm", "init");
-        cluster.addOthers();
-        run("service", "create", "-d", "--name", "web", "--no-resolve-image", "hello");
+        run(
+                "service",
+                "create",
+                "-d",
+                "--name",
+                "web",
+                "--update-monitor",
+                MONITOR,
+                "--no-resolve-image",
+                "hello");
+        cluster.awaitRunning("web", 1);
+        addWorkers();
         Program.Result updated =
                 docker("service", "update", "--constraint-add", "node.role!=worker", "web");
         assertThat(updated.exit()).as(updated.toString()).isZero();
@@ -325,18 +377,25 @@ class SwarmCliIT extends ClusterCli {
     }
 
     @Test
-    void anImageThatOnlyTheNodesHaveIsAnsweredAtOnce() throws Exception {
+    void aNodeWithoutAnEngineAsksNoRegistry() throws Exception {
         run("swarm", "init");
-        long before = System.nanoTime();
         Program.Result result = docker("service", "create", "-d", "--name", "web", "hello");
         assertThat(result.exit()).as(result.toString()).isZero();
-        assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(5));
+        assertThat(result.err()).contains("could not be accessed on a registry");
+        try (RawClient client = RawClient.connect(node.socket())) {
+            assertThat(
+                            client.send("GET /distribution/hello/json HTTP/1.1\r\nHost: d\r\n\r\n")
+                                    .half()
+                                    .rest())
+                    .contains("404 Not Found", "no engine on this node can ask a registry");
+        }
     }
 
     @Test
     void logsNameTheirTask() throws Exception {
         run("swarm", "init");
         run("service", "create", "-d", "--name", "web", "--no-resolve-image", "hello");
+        cluster.awaitRunning("web", 1);
         assertThat(run("service", "logs", "web").replaceAll("[a-z0-9]{12}@", "@"))
                 .isEqualTo("web.1.@node1    | hello\nweb.1.@node1    | world");
     }
@@ -346,7 +405,7 @@ class SwarmCliIT extends ClusterCli {
         run("swarm", "init");
         try (Program events =
                 Program.start(
-                        Map.of("DOCKER_HOST", "unix://" + folder.resolve("s")),
+                        Map.of("DOCKER_HOST", host()),
                         List.of(
                                 "docker",
                                 "events",

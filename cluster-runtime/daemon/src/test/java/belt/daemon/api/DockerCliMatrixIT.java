@@ -1,28 +1,19 @@
-package belt.http;
+package belt.daemon.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.core.Deadline;
-import belt.http.relay.Engine;
-import belt.http.relay.LeaderForwarder;
-import belt.http.server.ApiServer;
-import belt.http.server.Listener;
-import belt.http.swarm.LocalNode;
-import belt.http.swarm.OwnInfo;
-import belt.http.testkit.Certificates;
-import belt.http.testkit.FakeCluster;
-import belt.http.testkit.FakeLogs;
+import belt.daemon.testkit.TestCluster;
+import belt.daemon.testkit.TestNode;
 import belt.http.testkit.PrivateEngine;
 import belt.http.testkit.Program;
+import belt.http.testkit.RawClient;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +21,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -37,15 +29,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// The stock docker command through beltd's API to a real engine, on the Unix socket and on TLS.
+@Tag("full")
 @TestInstance(Lifecycle.PER_CLASS)
 class DockerCliMatrixIT {
     private static final int MEGABYTE = 1 << 20;
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private final FakeCluster cluster = new FakeCluster();
+    private final TestCluster cluster = TestCluster.builder().start();
     private PrivateEngine engine;
-    private ApiServer server;
-    private Certificates certificates;
+    private TestNode node;
 
     enum Way {
         UNIX,
@@ -57,39 +49,14 @@ class DockerCliMatrixIT {
         String missing = PrivateEngine.missing();
         assumeTrue(missing.isEmpty(), missing);
         engine = PrivateEngine.start();
-        certificates =
-                Certificates.create(Files.createDirectory(engine.folder().resolve("certificates")));
-        server =
-                ApiServer.start(
-                        List.of(
-                                new Listener.Unix(socket(), "belt"),
-                                new Listener.Tls(
-                                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                                        certificates.server())),
-                        "Docker/0.1.0",
-                        Duration.ofSeconds(10),
-                        DockerApi.of(
-                                Engine.at(engine.socket()),
-                                cluster,
-                                new FakeLogs(),
-                                new LeaderForwarder(
-                                        () -> {
-                                            throw new AssertionError("nothing is forwarded");
-                                        },
-                                        Duration.ZERO),
-                                new OwnInfo("node1", "0.1.0", 2, 1L << 30, List.of()),
-                                InstantSource.system()));
-    }
-
-    private Path socket() {
-        return engine.folder().resolve("belt.sock");
+        node = cluster.machine("node1");
+        node.machine().engineSocket(engine.socket());
+        node.start();
     }
 
     @AfterAll
     void stop() throws Exception {
-        if (server != null) {
-            server.close();
-        }
+        cluster.close();
         if (engine != null) {
             engine.stop();
         }
@@ -100,12 +67,11 @@ class DockerCliMatrixIT {
         environment.put("DOCKER_CONFIG", engine.folder().toString());
         environment.put("DOCKER_BUILDKIT", "0");
         switch (way) {
-            case UNIX -> environment.put("DOCKER_HOST", "unix://" + socket());
+            case UNIX -> environment.put("DOCKER_HOST", "unix://" + node.socket());
             case TLS -> {
-                int port = server.tlsAddress().orElseThrow().getPort();
-                environment.put("DOCKER_HOST", "tcp://127.0.0.1:" + port);
+                environment.put("DOCKER_HOST", "tcp://" + node.address() + ":" + cluster.apiPort());
                 environment.put("DOCKER_TLS_VERIFY", "1");
-                environment.put("DOCKER_CERT_PATH", certificates.folder().toString());
+                environment.put("DOCKER_CERT_PATH", cluster.clientCertificates().toString());
             }
         }
         return environment;
@@ -218,8 +184,14 @@ class DockerCliMatrixIT {
     @EnumSource
     void logsFollowUntilTheEnd(Way way) throws Exception {
         String container =
-                container(way, "sh", "-c", "echo one; sleep 0.5; echo two; sleep 0.5; echo three");
-        assertThat(run(way, "logs", "-f", container)).isEqualTo("one\ntwo\nthree");
+                container(way, "sh", "-c", "echo one; read line; echo $line; echo three");
+        try (Program logs = docker(way, "logs", "-f", container)) {
+            eventually(() -> logs.shown().contains("one"));
+            docker(way, "attach", container).feed("two\n".getBytes(UTF_8)).await();
+            Program.Result result = logs.await();
+            assertThat(result.exit()).as(result.toString()).isZero();
+            assertThat(result.out()).isEqualTo("one\ntwo\nthree\n");
+        }
         remove(way, container);
     }
 
@@ -361,15 +333,20 @@ class DockerCliMatrixIT {
     @ParameterizedTest
     @EnumSource
     void anImageOfTheNodesNeedsNoRegistry(Way way) throws Exception {
-        if (cluster.facts().state() == LocalNode.State.INACTIVE) {
+        if (node.id().isEmpty()) {
             run(way, "swarm", "init");
         }
         assertThat(run(way, "info", "--format", "{{.ServerVersion}} {{.Swarm.LocalNodeState}}"))
                 .endsWith(" active");
-        long begin = System.nanoTime();
         Program.Result made = docker(way, "service", "create", "-d", "bb:1").await();
         assertThat(made.exit()).as(made.toString()).isZero();
-        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(5));
+        try (RawClient client = RawClient.connect(node.socket())) {
+            assertThat(
+                            client.send(
+                                            "GET /distribution/bb:1/json HTTP/1.1\r\nHost: d\r\nConnection: close\r\n\r\n")
+                                    .rest())
+                    .contains("404 Not Found", "bb:1 is on this node only and in no registry");
+        }
     }
 
     /// Clients look up the stack's networks in the engine, so this test needs one.

@@ -1,32 +1,22 @@
-package belt.http.swarm;
+package belt.daemon.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.core.Deadline;
-import belt.http.DockerApi;
+import belt.daemon.testkit.Await;
+import belt.daemon.testkit.TestCluster;
+import belt.daemon.testkit.TestNode;
 import belt.http.dto.Fields;
 import belt.http.dto.NetworkSpecReader;
-import belt.http.relay.Engine;
-import belt.http.relay.LeaderForwarder;
-import belt.http.server.ApiServer;
-import belt.http.server.Listener;
-import belt.http.testkit.FakeCluster;
-import belt.http.testkit.FakeLogs;
 import belt.http.testkit.RawClient;
 import belt.http.testkit.ScriptedEngine;
 import belt.model.AttachedContainer;
 import belt.model.Network;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -40,54 +30,34 @@ class ContainersApiTest {
     private static final String ID = "c0ffee".repeat(10);
 
     @TempDir private Path folder;
-    private final FakeCluster cluster = new FakeCluster();
-    private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
+    private final TestCluster cluster = TestCluster.builder().start();
+    private final TestNode node = cluster.machine("node1");
     private final Map<String, String> containers = new ConcurrentHashMap<>();
     private volatile String body = "";
     private volatile boolean refusing;
     private ScriptedEngine engine;
-    private ApiServer server;
     private Network shop;
 
     @BeforeEach
     void begin() throws IOException {
-        cluster.initWithOthers();
-        shop =
-                cluster.createNetwork(
-                        NetworkSpecReader.read(
-                                json(
-                                        "{'Name':'shop','Attachable':true,'IPAM':{'Config':"
-                                                + "[{'Subnet':'10.9.0.0/24'}]}}")));
-        cluster.createNetwork(NetworkSpecReader.read(json("{'Name':'closed'}")));
         engine = ScriptedEngine.start(folder.resolve("engine"), this::answer);
-        var none =
-                new LeaderForwarder(
-                        () -> {
-                            throw new AssertionError("nothing is forwarded");
-                        },
-                        Duration.ZERO);
-        server =
-                ApiServer.start(
-                        List.of(new Listener.Unix(folder.resolve("s"), "belt")),
-                        "Docker/0.1.0",
-                        Duration.ofSeconds(5),
-                        DockerApi.of(
-                                Engine.at(folder.resolve("engine")),
-                                cluster,
-                                new FakeLogs(),
-                                none,
-                                new OwnInfo("node1", "0.1.0", 1, 1, List.of()),
-                                InstantSource.system(),
-                                network -> "engine-" + network.spec().name(),
-                                background));
+        node.machine().engineSocket(folder.resolve("engine"));
+        node.start();
+        node.init();
+        shop =
+                cluster.control()
+                        .createNetwork(
+                                NetworkSpecReader.read(
+                                        json(
+                                                "{'Name':'shop','Attachable':true,'IPAM':{'Config':"
+                                                        + "[{'Subnet':'10.9.0.0/24'}]}}")));
+        cluster.control().createNetwork(NetworkSpecReader.read(json("{'Name':'closed'}")));
     }
 
     @AfterEach
     void end() throws Exception {
-        background.shutdownNow();
-        server.close();
+        cluster.close();
         engine.close();
-        assertThat(background.awaitTermination(5, TimeUnit.SECONDS)).isTrue();
     }
 
     private static Fields json(String text) {
@@ -141,7 +111,7 @@ class ContainersApiTest {
 
     private String post(String target, String sent) throws Exception {
         String text = sent.replace('\'', '"');
-        try (RawClient client = RawClient.connect(folder.resolve("s"))) {
+        try (RawClient client = RawClient.connect(node.socket())) {
             return client.send(
                             "POST %s HTTP/1.1\r\nHost: docker\r\nContent-Length: %d\r\n\r\n%s"
                                     .formatted(target, text.length(), text))
@@ -154,10 +124,8 @@ class ContainersApiTest {
         return cluster.store().read(view -> List.copyOf(view.attachedContainers()));
     }
 
-    private void awaitAttached(int count) throws InterruptedException {
-        Deadline.in(Duration.ofSeconds(10))
-                .await(Duration.ofMillis(10), () -> attached().size() == count);
-        assertThat(attached()).hasSize(count);
+    private void awaitAttached(int count) {
+        Await.until(count + " are attached", this::attached, all -> all.size() == count);
     }
 
     @Test
@@ -172,10 +140,8 @@ class ContainersApiTest {
                 .contains("\"NetworkMode\":\"engine-shop\"", "\"Dns\":[\"10.9.0.1\"]")
                 .contains("\"engine-shop\":{\"IPAMConfig\":{\"IPv4Address\":\"10.9.0.2\"}}")
                 .doesNotContain("Aliases");
-        Deadline.in(Duration.ofSeconds(10))
-                .await(
-                        Duration.ofMillis(10),
-                        () -> attached().getFirst().container().equals("happy_name"));
+        Await.until(
+                "it has its name", () -> attached().getFirst().container(), "happy_name"::equals);
         assertThat(attached())
                 .singleElement()
                 .satisfies(each -> {
@@ -186,7 +152,7 @@ class ContainersApiTest {
         assertThat(post("/networks/prune", "")).contains("{\"NetworksDeleted\":[\"closed\"]}");
 
         containers.clear();
-        try (RawClient client = RawClient.connect(folder.resolve("s"))) {
+        try (RawClient client = RawClient.connect(node.socket())) {
             assertThat(
                             client.send("DELETE /networks/shop HTTP/1.1\r\nHost: d\r\n\r\n")
                                     .half()

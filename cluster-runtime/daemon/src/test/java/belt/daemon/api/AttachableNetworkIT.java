@@ -1,26 +1,17 @@
-package belt.http;
+package belt.daemon.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import belt.core.Deadline;
-import belt.http.relay.Engine;
-import belt.http.relay.LeaderForwarder;
-import belt.http.server.ApiServer;
-import belt.http.server.Listener;
-import belt.http.swarm.OwnInfo;
-import belt.http.testkit.FakeCluster;
-import belt.http.testkit.FakeLogs;
+import belt.daemon.testkit.Await;
+import belt.daemon.testkit.TestCluster;
+import belt.daemon.testkit.TestNode;
 import belt.http.testkit.PrivateEngine;
 import belt.http.testkit.Program;
 import belt.model.Network;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -30,35 +21,19 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 /// Containers of a real engine join a cluster network, which is a bridge of the engine in this test.
 @TestInstance(Lifecycle.PER_CLASS)
 class AttachableNetworkIT {
-    private final FakeCluster cluster = new FakeCluster();
-    private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
+    private final TestCluster cluster = TestCluster.builder().start();
     private PrivateEngine engine;
-    private ApiServer server;
+    private TestNode node;
 
     @BeforeAll
     void start() throws Exception {
         String missing = PrivateEngine.missing();
         assumeTrue(missing.isEmpty(), missing);
         engine = PrivateEngine.start();
-        server =
-                ApiServer.start(
-                        List.of(new Listener.Unix(engine.folder().resolve("belt.sock"), "belt")),
-                        "Docker/0.1.0",
-                        Duration.ofSeconds(10),
-                        DockerApi.of(
-                                Engine.at(engine.socket()),
-                                cluster,
-                                new FakeLogs(),
-                                new LeaderForwarder(
-                                        () -> {
-                                            throw new AssertionError("nothing is forwarded");
-                                        },
-                                        Duration.ZERO),
-                                new OwnInfo("node1", "0.1.0", 2, 1L << 30, List.of()),
-                                InstantSource.system(),
-                                this::bridge,
-                                background));
-        cluster.initWithOthers();
+        node = cluster.machine("node1");
+        node.machine().engineSocket(engine.socket()).engineNetworks(this::bridge);
+        node.start();
+        node.init();
         run(
                 "network",
                 "create",
@@ -72,10 +47,7 @@ class AttachableNetworkIT {
 
     @AfterAll
     void stop() throws Exception {
-        background.shutdownNow();
-        if (server != null) {
-            server.close();
-        }
+        cluster.close();
         if (engine != null) {
             engine.stop();
         }
@@ -121,7 +93,7 @@ class AttachableNetworkIT {
                 Program.start(
                                 Map.of(
                                         "DOCKER_HOST",
-                                        "unix://" + engine.folder().resolve("belt.sock"),
+                                        "unix://" + node.socket(),
                                         "DOCKER_CONFIG",
                                         engine.folder().toString()),
                                 command)
@@ -164,10 +136,7 @@ class AttachableNetworkIT {
         run("network", "disconnect", "shop", "late");
         // not through the API, like a user on the node
         engine.docker("rm", "-f", "web", "late").feed(new byte[0]).await();
-        assertThat(
-                        Deadline.in(Duration.ofSeconds(20))
-                                .await(Duration.ofMillis(50), () -> attached() == 0))
-                .isTrue();
+        Await.until("the addresses are free", this::attached, count -> count == 0);
         assertThat(run("network", "rm", "shop")).isEqualTo("shop");
     }
 }

@@ -1,27 +1,19 @@
-package belt.http.swarm;
+package belt.daemon.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.http.DockerApi;
+import belt.daemon.testkit.TestCluster;
+import belt.daemon.testkit.TestNode;
 import belt.http.dto.Fields;
 import belt.http.dto.NetworkSpecReader;
 import belt.http.dto.ServiceSpecReader;
-import belt.http.relay.Engine;
-import belt.http.relay.LeaderForwarder;
-import belt.http.server.ApiServer;
-import belt.http.server.Listener;
-import belt.http.testkit.FakeCluster;
-import belt.http.testkit.FakeLogs;
 import belt.http.testkit.RawClient;
 import belt.http.testkit.ScriptedEngine;
 import belt.model.Network;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,39 +22,24 @@ import org.junit.jupiter.api.io.TempDir;
 /// The cluster's networks together with those of a node's engine, which has a stand-in for each one in use there.
 class NetworksApiTest {
     @TempDir private Path folder;
-    private final FakeCluster cluster = new FakeCluster();
+    private final TestCluster cluster = TestCluster.builder().start();
+    private final TestNode node = cluster.machine("node1");
     private ScriptedEngine engine;
-    private ApiServer server;
-    private Network shop;
+    private TestNode asked = node;
+    private volatile Network shop;
 
     @BeforeEach
     void begin() throws IOException {
-        cluster.initWithOthers();
-        shop = cluster.createNetwork(NetworkSpecReader.read(json("{'Name':'shop'}")));
         engine = ScriptedEngine.start(folder.resolve("engine"), this::answer);
-        var none =
-                new LeaderForwarder(
-                        () -> {
-                            throw new AssertionError("nothing is forwarded");
-                        },
-                        Duration.ZERO);
-        server =
-                ApiServer.start(
-                        List.of(new Listener.Unix(folder.resolve("s"), "belt")),
-                        "Docker/0.1.0",
-                        Duration.ofSeconds(5),
-                        DockerApi.of(
-                                Engine.at(folder.resolve("engine")),
-                                cluster,
-                                new FakeLogs(),
-                                none,
-                                new OwnInfo("node1", "0.1.0", 1, 1, List.of()),
-                                InstantSource.system()));
+        node.machine().engineSocket(folder.resolve("engine"));
+        node.start();
+        node.init();
+        shop = cluster.control().createNetwork(NetworkSpecReader.read(json("{'Name':'shop'}")));
     }
 
     @AfterEach
     void end() throws IOException {
-        server.close();
+        cluster.close();
         engine.close();
     }
 
@@ -71,6 +48,9 @@ class NetworksApiTest {
     }
 
     private void answer(String head, ScriptedEngine.Connection connection) throws IOException {
+        if (head.contains("/events")) {
+            return; // beltd asks as soon as it starts
+        }
         String stand =
                 "{'Name':'shop-here','Id':'e1','Labels':{'belt.network':'"
                         + shop.id()
@@ -97,7 +77,7 @@ class NetworksApiTest {
     }
 
     private String ask(String method, String target, String body) throws Exception {
-        try (RawClient client = RawClient.connect(folder.resolve("s"))) {
+        try (RawClient client = RawClient.connect(asked.socket())) {
             String sent = body.replace('\'', '"');
             return client.send(
                             "%s %s HTTP/1.1\r\nHost: docker\r\nContent-Length: %d\r\n\r\n%s"
@@ -126,11 +106,13 @@ class NetworksApiTest {
 
     @Test
     void verboseTellsWhoIsOnIt() throws Exception {
-        cluster.createService(
-                ServiceSpecReader.read(
-                        json(
-                                "{'Name':'web','TaskTemplate':{'ContainerSpec':{'Image':'x'},"
-                                        + "'Networks':[{'Target':'shop'}]}}")));
+        cluster.control()
+                .createService(
+                        ServiceSpecReader.read(
+                                json(
+                                        "{'Name':'web','TaskTemplate':{'ContainerSpec':{'Image':'x'},"
+                                                + "'Networks':[{'Target':'shop'}]}}")));
+        cluster.awaitRunning("web", 1);
         assertThat(get("/networks/shop?verbose=true"))
                 .contains("\"Services\":{\"web\":{\"VIP\":\"10.", "\"Name\":\"web.1.")
                 .contains("\"Peers\":[{\"Name\":\"node1\",\"IP\":\"");
@@ -179,7 +161,10 @@ class NetworksApiTest {
 
     @Test
     void aWorkerKnowsWhatItsEngineHasOfTheClusters() throws Exception {
-        cluster.demoteSelf();
+        asked = cluster.machine("node2");
+        asked.machine().engineSocket(folder.resolve("engine"));
+        asked.start();
+        asked.join(node, cluster.workerToken());
         assertThat(get("/networks"))
                 .contains("\"Name\":\"shop-here\",\"Id\":\"" + shop.id() + "\"")
                 .contains("\"Scope\":\"swarm\"", "\"Name\":\"bridge\"")

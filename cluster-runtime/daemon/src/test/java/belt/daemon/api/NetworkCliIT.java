@@ -1,4 +1,4 @@
-package belt.http;
+package belt.daemon.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The stock docker command creates networks and services that use them.
@@ -18,9 +19,7 @@ class NetworkCliIT extends ClusterCli {
             "{{range .Spec.TaskTemplate.Networks}}{{.Target}} {{json .Aliases}} {{end}}";
 
     private String id(String network) throws Exception {
-        Program.Result result = docker("network", "inspect", "--format", "{{.Id}}", network);
-        assertThat(result.exit()).as(result.toString()).isZero();
-        return result.out().strip();
+        return verbatim("network", "inspect", "--format", "{{.Id}}", network);
     }
 
     @Test
@@ -136,7 +135,7 @@ class NetworkCliIT extends ClusterCli {
         run("swarm", "init");
         try (Program events =
                 Program.start(
-                        Map.of("DOCKER_HOST", "unix://" + folder.resolve("s")),
+                        Map.of("DOCKER_HOST", host()),
                         List.of(
                                 "docker",
                                 "events",
@@ -158,17 +157,22 @@ class NetworkCliIT extends ClusterCli {
     }
 
     @Test
+    @Tag("full")
     void dockersPythonLibraryDoesTheSame() throws Exception {
         run("swarm", "init");
         String script =
                 """
-                import docker
+                import docker, time
+                def until(condition):
+                    while not condition():  # the test ends a script that hangs
+                        time.sleep(0.02)
                 client = docker.from_env()
                 shop = client.networks.create('shop', driver='overlay', attachable=True,
                     ipam=docker.types.IPAMConfig(pool_configs=[docker.types.IPAMPool('10.9.0.0/24')]))
                 web = client.services.create('hello', name='web', networks=['shop'])
                 assert web.attrs['Spec']['TaskTemplate']['Networks'][0]['Target'] == shop.id
                 assert web.attrs['Endpoint']['VirtualIPs'][0]['Addr'].startswith('10.9.0.')
+                until(lambda: any(each['Status']['State'] == 'running' for each in web.tasks()))
                 assert web.tasks()[0]['NetworksAttachments'][0]['Addresses'][0].startswith('10.9.0.')
                 assert [each.name for each in client.networks.list(names=['sho'])] == ['shop']
                 assert web.update(image='hello:2') == {'Warnings': None}
@@ -195,9 +199,7 @@ class NetworkCliIT extends ClusterCli {
                         == 0,
                 "Docker's Python library is missing: apt-get install python3-docker");
         Program.Result result =
-                Program.start(
-                                Map.of("DOCKER_HOST", "unix://" + folder.resolve("s")),
-                                List.of("python3", "-c", script))
+                Program.start(Map.of("DOCKER_HOST", host()), List.of("python3", "-c", script))
                         .feed(new byte[0])
                         .await();
         assertThat(result.out()).as(result.toString()).isEqualTo("True 400\n['ingress']\n");
@@ -262,6 +264,8 @@ class NetworkCliIT extends ClusterCli {
         assertThat(run(deploy))
                 .contains("Creating network shop_default", "Creating network shop_back")
                 .contains("Creating service shop_web", "Creating service shop_db");
+        cluster.awaitRunning("shop_web", 1);
+        cluster.awaitRunning("shop_db", 1);
         String tasks = docker("stack", "ps", "-q", "--no-trunc", "shop").out();
         assertThat(run(deploy)).contains("Updating service shop_web").doesNotContain("Creating");
         assertThat(docker("stack", "ps", "-q", "--no-trunc", "shop").out()).isEqualTo(tasks);
