@@ -1,5 +1,6 @@
 package belt.operations.machine;
 
+import belt.core.AddressScope;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
@@ -245,13 +246,8 @@ public final class OperatorAddress {
     /// Clouds at an address that the internet does not route are reached directly.
     private static boolean isPrivate(URI endpoint) {
         try {
-            InetAddress address = InetAddress.getByName(endpoint.getHost());
-            boolean unique =
-                    address.getAddress().length == 16 && (address.getAddress()[0] & 0xfe) == 0xfc;
-            return unique
-                    || address.isLoopbackAddress()
-                    || address.isSiteLocalAddress()
-                    || address.isLinkLocalAddress();
+            return AddressScope.of(InetAddress.getByName(endpoint.getHost()))
+                    != AddressScope.PUBLIC;
         } catch (IOException _) {
             return false;
         }

@@ -1,5 +1,6 @@
 package belt.provider;
 
+import belt.core.AddressScope;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -46,22 +47,9 @@ public final class IpAddress {
         }
     }
 
-    /// Whether a text is an address that other networks can reach: not RFC 1918, 100.64.0.0/10, link-local, unique local or
-    /// loopback.
+    /// Whether a text is an address that the internet routes.
     public static boolean isPublic(String text) {
-        return find(text).filter(address -> !isPrivate(address)).isPresent();
-    }
-
-    private static boolean isPrivate(InetAddress address) {
-        byte[] bytes = address.getAddress();
-        boolean shared = bytes.length == 4 && bytes[0] == 100 && (bytes[1] & 0xc0) == 64;
-        boolean unique = bytes.length == 16 && (bytes[0] & 0xfe) == 0xfc;
-        return shared
-                || unique
-                || address.isSiteLocalAddress()
-                || address.isLinkLocalAddress()
-                || address.isLoopbackAddress()
-                || address.isAnyLocalAddress();
+        return find(text).map(AddressScope::of).equals(Optional.of(AddressScope.PUBLIC));
     }
 
     /// `10.0.0.1:2377`, `[fd00::1]:2377`.

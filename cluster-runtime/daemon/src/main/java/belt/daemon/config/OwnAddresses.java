@@ -1,5 +1,6 @@
 package belt.daemon.config;
 
+import belt.core.AddressScope;
 import belt.core.BeltException;
 import belt.core.BeltException.InvalidInput;
 import belt.model.Location;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.Load;
@@ -27,21 +27,6 @@ public final class OwnAddresses {
 
     /// That of the largest jumbo frames; loopback claims more.
     private static final int LARGEST_MTU = 9216;
-
-    /// Ranges that the internet does not route.
-    private static final List<Cidr> PRIVATE =
-            Stream.of(
-                            "10.0.0.0/8",
-                            "172.16.0.0/12",
-                            "192.168.0.0/16",
-                            "100.64.0.0/10",
-                            "169.254.0.0/16",
-                            "127.0.0.0/8",
-                            "fc00::/7",
-                            "fe80::/10",
-                            "::1/128")
-                    .map(Cidr::parse)
-                    .toList();
 
     /// This host's interfaces.
     public interface Interfaces {
@@ -121,8 +106,11 @@ public final class OwnAddresses {
         Location named = configured.location();
         String own = choice.advertise();
         boolean isPublic =
-                Cidr.number(own).isPresent()
-                        && PRIVATE.stream().noneMatch(range -> range.contains(Cidr.parse(own)));
+                Cidr.find(own)
+                        .filter(each ->
+                                AddressScope.of(InetAddress.ofLiteral(each.addressAt(0)))
+                                        == AddressScope.PUBLIC)
+                        .isPresent();
         return named.publicAddress().isEmpty() && isPublic
                 ? new Location(named.site(), own)
                 : named;

@@ -1,14 +1,14 @@
 package belt.http.check;
 
+import belt.core.AddressScope;
 import belt.http.dto.Rpc;
 import belt.http.server.ApiError;
 import belt.model.Network;
 import belt.model.NetworkSpec;
 import belt.net.Cidr;
-import java.util.List;
+import java.net.InetAddress;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Validates networks of the cluster (swarm-semantics §8.5). Subnets are checked by the store, against all others.
 public final class NetworkCheck {
@@ -22,17 +22,6 @@ public final class NetworkCheck {
 
     /// Drivers that create a network on each node independently.
     private static final Set<String> NODE_DRIVERS = Set.of("bridge", "host", "macvlan", "ipvlan");
-
-    private static final List<Cidr> PRIVATE =
-            Stream.of(
-                            "10.0.0.0/8",
-                            "172.16.0.0/12",
-                            "192.168.0.0/16",
-                            "100.64.0.0/10",
-                            "198.18.0.0/15",
-                            "fc00::/7")
-                    .map(Cidr::parse)
-                    .toList();
 
     private NetworkCheck() {}
 
@@ -88,7 +77,9 @@ public final class NetworkCheck {
     public static String warning(Network network) {
         return network.subnets().stream()
                 .map(each -> Cidr.parse(each.range()))
-                .filter(range -> PRIVATE.stream().noneMatch(own -> own.contains(range)))
+                .filter(range ->
+                        AddressScope.of(InetAddress.ofLiteral(range.addressAt(0)), range.prefix())
+                                != AddressScope.PRIVATE)
                 .map(range ->
                         "subnet "
                                 + range
