@@ -25,10 +25,12 @@ import belt.provider.MachineProvider;
 import belt.provider.PortRange;
 import belt.provider.ProviderType;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// `belt firewall plan` and `belt firewall apply`.
 final class Firewall implements Command {
@@ -84,49 +86,74 @@ final class Firewall implements Command {
         List<ProviderType> types = types(clusterContext);
         refreshAddresses(call, clusterContext);
         Optional<List<NodeSummary>> nodes = nodes(call, clusterContext);
-        boolean changed = false;
-        for (ProviderType type : types) {
-            List<String> ranges = ranges(call, clusterContext, type);
-            try (MachineProvider provider = clusterContext.open(type.name())) {
+        var providers = new ArrayList<MachineProvider>();
+        try {
+            var parts = new ArrayList<Part>();
+            for (ProviderType type : types) {
+                List<String> ranges = ranges(call, clusterContext, type, types.size() > 1);
+                providers.add(clusterContext.open(type.name()));
                 var firewall =
                         new ClusterFirewall(
                                 clusterContext,
-                                provider,
+                                providers.getLast(),
                                 ranges,
                                 call.values().given(publish)
                                         ? Optional.of(ports)
                                         : Optional.empty(),
                                 nodes);
-                ClusterFirewall.Plan plan = firewall.plan();
-                call.out().list(view(), plan.rows());
-                if (!apply || call.planning()) {
-                    call.out().pending(!plan.isEmpty());
-                    continue;
-                }
-                if (plan.isEmpty()) {
-                    firewall.record();
-                    remember(call, clusterContext, type, ranges);
-                    continue;
-                }
-                call.prompt()
-                        .confirm(
-                                "Set these rules for all machines of "
-                                        + clusterContext.cluster().name()
-                                        + " at "
-                                        + type.name()
-                                        + "?",
-                                Risk.LOSE_ACCESS);
-                try (var _ = MachineOperations.lock(clusterContext, "firewall apply")) {
-                    firewall.apply(plan);
-                }
-                changed = true;
-                remember(call, clusterContext, type, ranges);
+                parts.add(new Part(type, ranges, firewall, firewall.plan()));
+            }
+            call.out().list(view(parts.size() > 1), parts.stream().flatMap(Part::rows).toList());
+            boolean changes = parts.stream().anyMatch(part -> !part.plan().isEmpty());
+            if (!apply || call.planning()) {
+                call.out().pending(changes);
+                return Exit.DONE;
+            }
+            for (Part part : parts) {
+                apply(call, clusterContext, part);
+            }
+            if (!changes) {
+                call.out().say("nothing to do");
+            }
+            return Exit.DONE;
+        } finally {
+            providers.forEach(MachineProvider::close);
+        }
+    }
+
+    /// The plan at one provider.
+    ///
+    /// @param ranges the operator's addresses
+    private record Part(
+            ProviderType type,
+            List<String> ranges,
+            ClusterFirewall firewall,
+            ClusterFirewall.Plan plan) {
+        Stream<Row> rows() {
+            return plan.rows().stream().map(change -> new Row(type.name(), change));
+        }
+    }
+
+    private record Row(String provider, FirewallChange change) {}
+
+    private void apply(Call call, ClusterContext clusterContext, Part part)
+            throws InterruptedException {
+        if (part.plan().isEmpty()) {
+            part.firewall().record();
+        } else {
+            call.prompt()
+                    .confirm(
+                            "Set these rules for all machines of "
+                                    + clusterContext.cluster().name()
+                                    + " at "
+                                    + part.type().name()
+                                    + "?",
+                            Risk.LOSE_ACCESS);
+            try (var _ = MachineOperations.lock(clusterContext, "firewall apply")) {
+                part.firewall().apply(part.plan());
             }
         }
-        if (apply && !changed && !call.planning()) {
-            call.out().say("nothing to do");
-        }
-        return Exit.DONE;
+        remember(call, clusterContext, part.type(), part.ranges());
     }
 
     /// Rules between sites name the managers' addresses, which a start at the provider's console changes.
@@ -168,7 +195,8 @@ final class Firewall implements Command {
         return types;
     }
 
-    private List<String> ranges(Call call, ClusterContext clusterContext, ProviderType type)
+    private List<String> ranges(
+            Call call, ClusterContext clusterContext, ProviderType type, boolean several)
             throws InterruptedException {
         if (call.values().given(adminCidr)) {
             return call.get(adminCidr).stream().map(AddressRange::written).toList();
@@ -185,7 +213,11 @@ final class Firewall implements Command {
                                     + (apply ? "apply" : "plan")
                                     + " --admin-cidr YOUR-ADDRESS");
         }
-        call.out().say("you are at " + OperatorAddress.words(seen));
+        call.out()
+                .say(
+                        (several ? "for " + type.name() + " " : "")
+                                + "you are at "
+                                + OperatorAddress.words(seen));
         return seen.ranges();
     }
 
@@ -223,20 +255,33 @@ final class Firewall implements Command {
                                 .withDetail("such as 80, 53/udp or 8000-8099/tcp"));
     }
 
-    private static View<FirewallChange> view() {
-        return View.<FirewallChange>of(
-                        "rule", row -> row.port() + " to " + row.to() + " from " + row.from())
-                .column("CHANGE", row -> row.kind().name().toLowerCase(Locale.ROOT))
-                .tinted(row ->
-                        switch (row.kind()) {
-                            case ADD -> Tint.GOOD;
-                            case KEEP -> Tint.PLAIN;
-                            case REMOVE -> Tint.BAD;
-                        })
-                .column("PORT", FirewallChange::port)
-                .column("TO", FirewallChange::to)
-                .column("FROM", FirewallChange::from)
-                .column("FOR", FirewallChange::why)
-                .unsorted();
+    /// @param several whether the rows are of several providers
+    private static View<Row> view(boolean several) {
+        View<Row> view =
+                View.<Row>of(
+                                "rule",
+                                row ->
+                                        row.change().port()
+                                                + " to "
+                                                + row.change().to()
+                                                + " from "
+                                                + row.change().from())
+                        .column(
+                                "CHANGE",
+                                row -> row.change().kind().name().toLowerCase(Locale.ROOT))
+                        .tinted(row ->
+                                switch (row.change().kind()) {
+                                    case ADD -> Tint.GOOD;
+                                    case KEEP -> Tint.PLAIN;
+                                    case REMOVE -> Tint.BAD;
+                                })
+                        .column("PORT", row -> row.change().port())
+                        .column("TO", row -> row.change().to())
+                        .column("FROM", row -> row.change().from())
+                        .column("FOR", row -> row.change().why())
+                        .unsorted();
+        return several
+                ? view.column("PROVIDER", Row::provider)
+                : view.wide("PROVIDER", Row::provider);
     }
 }
