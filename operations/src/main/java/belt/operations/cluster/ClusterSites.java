@@ -4,7 +4,10 @@ import belt.operations.state.ClusterState;
 import belt.provider.IpAddress;
 import belt.provider.Machine;
 import belt.provider.MachineNetwork;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,6 +49,22 @@ public final class ClusterSites {
                     MARK,
                     "The nodes of this cluster use the sites and private addresses that their providers report.\n");
         }
+    }
+
+    /// Records what the labels of machines say, for a folder that is made anew from a provider's listing.
+    public static void adopt(ClusterState cluster, Collection<Machine> machines) {
+        if (machines.stream().anyMatch(each -> each.labels().containsKey(MachineLabels.SITES))) {
+            mark(cluster);
+        }
+    }
+
+    /// The labels of new machines, with the one that {@link #adopt} reads.
+    public Map<String, String> marked(Map<String, String> labels) {
+        var all = new LinkedHashMap<>(labels);
+        if (!flat) {
+            all.put(MachineLabels.SITES, "true");
+        }
+        return all;
     }
 
     /// Whether belt 0.1 made its first machine.

@@ -30,5 +30,8 @@ public final class MachineLabels {
     /// Who made a machine: `ada@laptop`.
     public static final String CREATOR = "belt.creator";
 
+    /// The label of machines of a cluster that is not flat, by which `belt adopt` knows: {@link ClusterSites}.
+    public static final String SITES = "belt.sites";
+
     private MachineLabels() {}
 }

@@ -1,5 +1,7 @@
 package belt.operations.machine;
 
+import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.ClusterSites;
 import belt.operations.cluster.MachineLabels;
 import belt.operations.cluster.Providers;
 import belt.operations.invocation.Environment;
@@ -18,15 +20,16 @@ public final class CreatorLabel {
 
     private CreatorLabel() {}
 
-    /// Labels with the creator's, where the provider has tags.
+    /// Labels with the creator's and the cluster's, where the provider has tags.
     public static Map<String, String> sign(
-            Map<String, String> labels, String provider, Environment environment) {
+            Map<String, String> labels, String provider, ClusterContext clusterContext) {
+        Environment environment = clusterContext.invocation().environment();
         if (!Providers.require(provider, environment).can(Capability.TAGS)) {
             return labels;
         }
         var signed = new LinkedHashMap<>(labels);
         signed.putIfAbsent(MachineLabels.CREATOR, of(environment));
-        return signed;
+        return ClusterSites.of(clusterContext.cluster()).marked(signed);
     }
 
     /// The operator: `ada@laptop`.

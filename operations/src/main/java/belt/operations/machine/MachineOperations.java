@@ -156,11 +156,7 @@ public final class MachineOperations {
                 MachineSpec.of(spec.size(), key)
                         .withRegion(spec.region())
                         .withImage(spec.image())
-                        .withLabels(
-                                CreatorLabel.sign(
-                                        spec.labels(),
-                                        provider,
-                                        clusterContext.invocation().environment())));
+                        .withLabels(CreatorLabel.sign(spec.labels(), provider, clusterContext)));
     }
 
     private void remember(List<Outcome<Machine>> outcomes) throws InterruptedException {

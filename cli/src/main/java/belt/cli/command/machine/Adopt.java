@@ -8,6 +8,7 @@ import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
+import belt.operations.cluster.ClusterSites;
 import belt.operations.cluster.OperateProblem;
 import belt.operations.cluster.Providers;
 import belt.operations.invocation.RequestProblem;
@@ -132,6 +133,7 @@ final class Adopt implements Command {
                     new ClusterKeys(clusterContext.cluster(), call.io().clock())
                             .takeSshKey(call.io().directory().resolve(file)));
             clusterContext.cluster().inventory().setDamagedAside();
+            ClusterSites.adopt(clusterContext.cluster(), fresh.values());
             clusterContext.cluster().inventory().put(fresh.values());
             call.out()
                     .list(MachineTable.view(clusterContext.cluster()), List.copyOf(fresh.values()));

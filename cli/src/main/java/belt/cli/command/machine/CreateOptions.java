@@ -129,7 +129,7 @@ final class CreateOptions {
                         .withRegion(regions.size() == 1 ? regions.getFirst() : "")
                         .withImage(call.find(image).orElse(""))
                         .withUserData(call.find(userData).map(file -> read(call, file)).orElse(""))
-                        .withLabels(CreatorLabel.sign(labels, provider, call.io().environment()));
+                        .withLabels(CreatorLabel.sign(labels, provider, clusterContext));
         var request =
                 new CreateRequest(names(call), spec, regions.size() > 1 ? regions : List.of());
         return new MachineOrder(provider, request, options, "create", Map.of());
