@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 /// Turns machines into nodes: facts, then a plan, then its execution. Running it again finds nothing to do; running it
 /// after an interruption completes the rest.
 public final class NodeProvisioner {
+    /// Enough for a second attempt at an sshd that drops connections while it is busy.
+    private static final Duration RUNNING_REACH = Duration.ofSeconds(3);
+
     private final FactsReader factsReader;
     private final NodeFileRenderer renderer;
     private final StepRunner runner;
@@ -76,7 +79,12 @@ public final class NodeProvisioner {
     ///
     /// @param target how to log in
     /// @param spec the node's spec
-    public record NodeRequest(SshTarget target, NodeSpec spec) {}
+    /// @param mayBoot whether it may still be starting; else one that accepts no login is given up within seconds
+    public record NodeRequest(SshTarget target, NodeSpec spec, boolean mayBoot) {
+        public NodeRequest(SshTarget target, NodeSpec spec) {
+            this(target, spec, true);
+        }
+    }
 
     /// The result for one machine. Thousands are kept, so it has no plan, which contains whole files.
     ///
@@ -179,7 +187,7 @@ public final class NodeProvisioner {
         try (SshSession session =
                 client.await(
                         wanted.target(),
-                        deadline,
+                        wanted.mayBoot() ? deadline : Deadline.in(RUNNING_REACH),
                         limits.refusedGrace(),
                         listener.onWaiting(),
                         limits.stop())) {

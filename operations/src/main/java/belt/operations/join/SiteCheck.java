@@ -145,7 +145,9 @@ public final class SiteCheck {
                     case "generic" ->
                             "give "
                                     + part.name()
-                                    + " the option public-address; if it shares a network with the others, name that with the option site";
+                                    + " the option public-address"
+                                    + (part.manager() ? ", or make it a worker" : "")
+                                    + "; if it shares a network with the others, name that with the option site";
                     default -> "take a machine with a public address instead of " + part.name();
                 };
         String command =

@@ -60,6 +60,7 @@ public final class NodeProvisioning {
     private boolean freshCertificates;
     private boolean hello;
     private boolean keepVersions;
+    private boolean serversRun;
     private Optional<SystemRelease> system = Optional.empty();
     private Map<String, SystemRelease> systems = Map.of();
     private StageLog log = StageLog.none();
@@ -97,6 +98,12 @@ public final class NodeProvisioning {
     /// Gives machines of every provider the image `hello`.
     public NodeProvisioning withHello(boolean wanted) {
         hello = wanted;
+        return this;
+    }
+
+    /// Does not wait for own servers to start: one that does not answer more likely has a wrong address.
+    public NodeProvisioning withRunningServers() {
+        serversRun = true;
         return this;
     }
 
@@ -168,7 +175,8 @@ public final class NodeProvisioning {
                                     network,
                                     images,
                                     nodes,
-                                    facts -> certificate(machine, network, facts, keys, ca))));
+                                    facts -> certificate(machine, network, facts, keys, ca)),
+                            !(serversRun && Nodes.isExternal(machine))));
         }
         var limits =
                 new NodeProvisioner.Limits(

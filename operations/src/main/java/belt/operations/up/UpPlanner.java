@@ -3,6 +3,7 @@ package belt.operations.up;
 import belt.core.BeltException;
 import belt.core.yaml.YamlProblem;
 import belt.operations.cluster.Nodes;
+import belt.operations.cluster.StoppedMachines;
 import belt.operations.file.ClusterFile;
 import belt.provider.Machine;
 import belt.provider.MachineState;
@@ -104,7 +105,7 @@ public final class UpPlanner {
             Machine machine = currentState.machines().get(name);
             if (machine == null || machine.state() == MachineState.NEW) {
                 missing.add(name); // a partly created machine is completed
-            } else if (machine.state() == MachineState.STOPPED) {
+            } else if (StoppedMachines.isRecorded(machine)) {
                 stopped.add(name);
             }
         }
@@ -154,7 +155,7 @@ public final class UpPlanner {
             CurrentState.PresentNode node = currentState.nodes().get(name);
             Machine machine = currentState.machines().get(name);
             boolean answers = currentState.provisioned().contains(name);
-            if (machine != null && machine.state() == MachineState.STOPPED) {
+            if (machine != null && StoppedMachines.isRecorded(machine)) {
                 continue; // starting it restores it completely
             }
             if (isFresh(name, currentState) && !answers) {

@@ -81,6 +81,7 @@ public final class UpRunner {
             progress.expect(machines.size());
             OutcomeSummary.require(
                     new NodeProvisioning(clusterContext, progress)
+                            .withRunningServers()
                             .withHello(hello)
                             .withSystems(systems)
                             .provision(machines),
