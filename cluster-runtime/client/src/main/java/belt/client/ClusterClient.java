@@ -63,8 +63,20 @@ public final class ClusterClient implements AutoCloseable {
             Duration timeout,
             Duration answer,
             String command) {
+        return of(credentials, address, port, Route.DIRECT, timeout, answer, command);
+    }
+
+    /// Like the above, with a route that may lead elsewhere than to the address.
+    public static ClusterClient of(
+            Credentials credentials,
+            String address,
+            int port,
+            Route route,
+            Duration timeout,
+            Duration answer,
+            String command) {
         var waits = new Wire.Patience(timeout, answer);
-        return new ClusterClient(new Wire(credentials, address, port, waits, command));
+        return new ClusterClient(new Wire(credentials, address, port, route, waits, command));
     }
 
     /// `10.77.1.1:2376`.
@@ -184,8 +196,11 @@ public final class ClusterClient implements AutoCloseable {
     /// How the node forwards connections to a service.
     ///
     /// @param service its id
-    public ServiceForwarding serviceForwarding(String service) {
-        return ServiceForwarding.of(object(get("/belt/v1/diagnosis/services/" + word(service))));
+    /// @param port the published one at which the node tries its tasks, `5353/udp`; empty for the first one of TCP
+    public ServiceForwarding serviceForwarding(String service, String port) {
+        String query = port.isEmpty() ? "" : "?port=" + word(port);
+        return ServiceForwarding.of(
+                object(get("/belt/v1/diagnosis/services/" + word(service) + query)));
     }
 
     /// Restores what others changed in the node's kernel.

@@ -5,17 +5,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import javax.net.ssl.SSLSocket;
 
-/// One TLS connection with the part of HTTP/1.1 that the Docker API uses: bodies with a length, chunked ones, and ones
+/// One connection with the part of HTTP/1.1 that the Docker API uses: bodies with a length, chunked ones, and ones
 /// that end with the connection. Used by one request at a time.
 final class Connection implements AutoCloseable {
     /// A response.
@@ -39,49 +36,12 @@ final class Connection implements AutoCloseable {
 
     private static final int LONGEST_LINE = 64 << 10;
 
-    private final Socket plain;
-    private final SSLSocket socket;
+    private final Link link;
     private final InputStream in;
 
-    private Connection(Socket plain, SSLSocket socket, InputStream in) {
-        this.plain = plain;
-        this.socket = socket;
-        this.in = in;
-    }
-
-    /// Connects and verifies both certificates.
-    ///
-    /// @throws SocketTimeoutException after `timeout`
-    static Connection open(Credentials credentials, InetSocketAddress address, Duration timeout)
-            throws IOException {
-        int millis = Math.toIntExact(timeout.toMillis());
-        var plain = new Socket();
-        try {
-            plain.setTcpNoDelay(true);
-            plain.connect(address, millis);
-            plain.setSoTimeout(millis);
-            var socket =
-                    (SSLSocket)
-                            credentials
-                                    .context()
-                                    .getSocketFactory()
-                                    .createSocket(
-                                            plain,
-                                            address.getHostString(),
-                                            address.getPort(),
-                                            true);
-            var parameters = socket.getSSLParameters();
-            parameters.setProtocols(new String[] {"TLSv1.3"});
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            socket.setSSLParameters(parameters);
-            socket.startHandshake();
-            socket.setSoTimeout(0);
-            return new Connection(
-                    plain, socket, new BufferedInputStream(socket.getInputStream(), 16384));
-        } catch (IOException | RuntimeException e) {
-            plain.close();
-            throw e;
-        }
+    Connection(Link link) {
+        this.link = link;
+        this.in = new BufferedInputStream(link.input(), 16384);
     }
 
     /// Sends a request and reads the response's head.
@@ -107,16 +67,16 @@ final class Connection implements AutoCloseable {
         var message = new ByteArrayOutputStream();
         message.write(head.toString().getBytes(StandardCharsets.US_ASCII));
         message.write(body);
-        socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
-        socket.getOutputStream().write(message.toByteArray());
-        socket.getOutputStream().flush();
+        link.limitReads(timeout);
+        link.output().write(message.toByteArray());
+        link.output().flush();
         return answer(method);
     }
 
     /// Whether the server has closed the connection since the last response. No other data is expected then.
     boolean hasEnded() {
         try {
-            socket.setSoTimeout(1);
+            link.limitReads(Duration.ofMillis(1));
             in.read();
             return true;
         } catch (SocketTimeoutException _) {
@@ -128,7 +88,7 @@ final class Connection implements AutoCloseable {
 
     /// Removes the read timeout for the body.
     void waitForEver() throws IOException {
-        socket.setSoTimeout(0);
+        link.limitReads(Duration.ZERO);
     }
 
     private Answer answer(String method) throws IOException {
@@ -184,14 +144,8 @@ final class Connection implements AutoCloseable {
         return line.toString(StandardCharsets.ISO_8859_1);
     }
 
-    /// Sends `close_notify` without waiting for the reply, as closing the TLS socket itself would: a machine that is
-    /// gone never replies.
     @Override
     public void close() {
-        try (plain) {
-            socket.shutdownOutput();
-        } catch (IOException _) {
-            // the connection is not needed any more
-        }
+        link.close();
     }
 }

@@ -62,7 +62,7 @@ public record ServiceForwarding(List<Port> ports, List<OnNetwork> networks) {
     /// @param here whether it is on the node that answers
     /// @param serving whether it gets new connections
     /// @param answer on its own node: `accepts` a connection to the service's port, `refuses` it, `pings` if no such port
-    ///     is known, `silent`; empty if nobody tried
+    ///     is known, `silent`; `takes-datagrams` or `refuses-datagrams` at a UDP port; empty if nobody tried
     public record Endpoint(
             String task,
             String address,

@@ -49,12 +49,20 @@ final class Wire implements AutoCloseable {
 
     private final Credentials credentials;
     private final InetSocketAddress address;
+    private final Route route;
     private final Patience timeout;
     private final String command;
     private final Deque<Connection> idle = new ArrayDeque<>();
 
     /// @param command sent with changes, for the cluster's history; empty for none
-    Wire(Credentials credentials, String host, int port, Patience timeout, String command) {
+    Wire(
+            Credentials credentials,
+            String host,
+            int port,
+            Route route,
+            Patience timeout,
+            String command) {
+        this.route = route;
         this.command =
                 command.isEmpty()
                         ? ""
@@ -138,7 +146,8 @@ final class Wire implements AutoCloseable {
 
     private Connection connect() {
         try {
-            return Connection.open(credentials, address, timeout.connect());
+            return new Connection(
+                    route.open(() -> TlsLink.open(credentials, address, timeout.connect())));
         } catch (IOException e) {
             throw cannotConnect(e);
         }

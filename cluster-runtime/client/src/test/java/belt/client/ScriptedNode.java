@@ -92,6 +92,7 @@ final class ScriptedNode implements AutoCloseable {
                 node.credentials(),
                 "127.0.0.1",
                 port(),
+                Route.DIRECT,
                 new Wire.Patience(Duration.ofMinutes(1), answer),
                 "");
     }

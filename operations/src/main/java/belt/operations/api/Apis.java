@@ -2,6 +2,8 @@ package belt.operations.api;
 
 import belt.client.ClusterClient;
 import belt.client.Credentials;
+import belt.client.Link;
+import belt.client.Route;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
@@ -9,10 +11,12 @@ import belt.operations.certificate.CertificateInspector;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
 import belt.operations.cluster.Nodes;
+import belt.operations.cluster.StoppedMachines;
 import belt.operations.invocation.Invocation;
 import belt.operations.ssh.ApiRoutes;
 import belt.operations.state.ClusterState;
 import belt.operations.state.SecretWords;
+import belt.provider.IpAddress;
 import belt.provider.Machine;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -65,8 +69,9 @@ public final class Apis implements AutoCloseable {
     private final Invocation invocation;
     private final ClusterState cluster;
     private final Duration answer;
-    private final Map<String, ClusterClient> clients = new ConcurrentHashMap<>();
+    private final Map<Key, ClusterClient> clients = new ConcurrentHashMap<>();
     private final ApiRoutes routes;
+    private final StoppedMachines stopped;
     private @Nullable Credentials credentials;
     private boolean silenceSaid;
     private boolean expiryChecked;
@@ -76,6 +81,7 @@ public final class Apis implements AutoCloseable {
         this.invocation = invocation;
         this.cluster = cluster;
         this.routes = new ApiRoutes(invocation, cluster);
+        this.stopped = new StoppedMachines(invocation, cluster);
     }
 
     public static Apis of(Invocation invocation, ClusterState cluster) {
@@ -104,25 +110,68 @@ public final class Apis implements AutoCloseable {
         return machine.addresses().getFirst();
     }
 
-    /// A machine's API. Nothing is sent yet, except to a server behind a router: that may be reached through SSH.
+    /// A machine's API. Nothing is sent yet, except to a server behind a router: that may be reached through SSH, as a node
+    /// that joined by itself is. Requests to a stopped machine say that it is.
     public ClusterClient of(Machine machine) {
+        return client(machine, routes.hasSocket(machine));
+    }
+
+    /// What makes a client another one: a start may give a machine another address.
+    private record Key(String name, ApiRoutes.Place place, boolean stopped, boolean socket) {}
+
+    private ClusterClient client(Machine machine, boolean socket) {
         Credentials own = credentials();
-        ApiRoutes.Place place =
-                routes.through(machine)
-                        .orElseGet(() -> new ApiRoutes.Place(address(machine), port(invocation)));
-        // by its place too: a start may give a machine another address
+        ApiRoutes.Place place = place(machine);
+        Route route =
+                direct ->
+                        open(machine, socket ? () -> routes.portOrSocket(machine, direct) : direct);
         return clients.computeIfAbsent(
-                machine.name() + " " + place,
+                new Key(machine.name(), place, StoppedMachines.isRecorded(machine), socket),
                 _ ->
                         ClusterClient.of(
                                 own,
                                 place.host(),
                                 place.port(),
+                                route,
                                 TIMEOUT,
                                 answer,
                                 "belt "
                                         + String.join(
                                                 " ", SecretWords.forOthers(invocation.command()))));
+    }
+
+    /// A stopped machine at a cloud may have lost its address, and a connection would wait for its timeout. Elsewhere the
+    /// provider is asked only to explain a failure.
+    private Link open(Machine machine, Route.Direct way) throws IOException {
+        if (!machine.network().site().isEmpty()) {
+            stopped.requireRunning(machine);
+        }
+        try {
+            return way.open();
+        } catch (IOException e) {
+            stopped.requireRunning(machine);
+            throw e;
+        }
+    }
+
+    private ApiRoutes.Place place(Machine machine) {
+        if (machine.addresses().isEmpty()) {
+            stopped.requireRunning(machine);
+        }
+        return routes.through(machine)
+                .orElseGet(() -> new ApiRoutes.Place(address(machine), port(invocation)));
+    }
+
+    /// Where a docker client reaches a machine until this is closed: `tcp://HOST:PORT` with TLS, or `unix://PATH` without.
+    ///
+    /// @throws BeltException.Unreachable if it is stopped, or neither has a certificate nor lets the operator log in
+    public String dockerHost(Machine machine) throws InterruptedException {
+        stopped.requireRunning(machine);
+        if (routes.hasSocket(machine) && refuses(machine)) {
+            return "unix://" + routes.socketFile(machine);
+        }
+        ApiRoutes.Place place = place(machine);
+        return "tcp://" + IpAddress.withPort(place.host(), place.port());
     }
 
     /// What may be changed over an API that {@link #of} or {@link #manager} gave.
@@ -245,11 +294,11 @@ public final class Apis implements AutoCloseable {
                                 .findFirst());
     }
 
-    /// Whether a machine is reachable, but refuses connections to its API's port: the case where a machine joined by
-    /// itself, since only the operator can sign the API's certificate.
+    /// Whether a machine is reachable, but refuses connections to its API's port: beltd does not run, or has no certificate.
     public boolean refuses(Machine machine) {
         try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address(machine), port(invocation)), 3000);
+            ApiRoutes.Place place = place(machine);
+            socket.connect(new InetSocketAddress(place.host(), place.port()), 3000);
             return false;
         } catch (ConnectException _) {
             return true;
@@ -259,7 +308,7 @@ public final class Apis implements AutoCloseable {
     }
 
     private boolean knock(Machine machine) {
-        if (machine.addresses().isEmpty()) {
+        if (machine.addresses().isEmpty() || StoppedMachines.isRecorded(machine)) {
             return false;
         }
         try (var socket = new Socket()) {
@@ -311,8 +360,11 @@ public final class Apis implements AutoCloseable {
         }
     }
 
+    /// Logs in only to nodes that the operator has named: thousands of workers may have joined by themselves, and every
+    /// manager has a certificate.
     private Reached pinged(Machine machine) {
-        ClusterClient client = of(machine);
+        boolean named = !invocation.selection().nodes().isEmpty();
+        ClusterClient client = client(machine, named && routes.hasSocket(machine));
         return new Reached(machine, client, client.ping());
     }
 
@@ -374,7 +426,7 @@ public final class Apis implements AutoCloseable {
                         "; ",
                         reasons.entrySet().stream()
                                 .limit(3)
-                                .map(each -> each.getKey() + " " + each.getValue().getMessage())
+                                .map(each -> withName(each.getKey(), each.getValue()))
                                 .toList());
         String who =
                 candidates.size() == 1
@@ -391,6 +443,11 @@ public final class Apis implements AutoCloseable {
                                 .flatMap(reason -> reason.remedy().stream())
                                 .findFirst()
                                 .orElse("belt ls"));
+    }
+
+    private static String withName(String machine, BeltException reason) {
+        String message = String.valueOf(reason.getMessage());
+        return message.startsWith(machine + " ") ? message : machine + " " + message;
     }
 
     @Override

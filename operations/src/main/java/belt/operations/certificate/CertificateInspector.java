@@ -6,6 +6,7 @@ import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.Nodes;
+import belt.operations.cluster.StoppedMachines;
 import belt.operations.ssh.ApiRoutes;
 import belt.pki.Pem;
 import belt.provider.Machine;
@@ -48,10 +49,12 @@ public record CertificateInspector(ClusterContext clusterContext) {
             throws InterruptedException {
         Instant now = now();
         X509Certificate ca = ca();
+        var stopped = new StoppedMachines(clusterContext.invocation(), clusterContext.cluster());
         var jobs =
                 machines.stream()
                         .map(machine ->
-                                new Fanout.Job<>(machine.name(), () -> presented(machine, ca, now)))
+                                new Fanout.Job<>(
+                                        machine.name(), () -> presented(machine, stopped, ca, now)))
                         .toList();
         var all = new ArrayList<>(ofOperator(now));
         int parallel = clusterContext.invocation().limits().parallel();
@@ -116,7 +119,8 @@ public record CertificateInspector(ClusterContext clusterContext) {
     }
 
     private CertificateStatus presented(
-            Machine machine, @Nullable X509Certificate ca, Instant now) {
+            Machine machine, StoppedMachines stopped, @Nullable X509Certificate ca, Instant now) {
+        stopped.requireRunning(machine);
         if (machine.addresses().isEmpty()) {
             return CertificateStatus.silent(machine.name(), "the machine has no address");
         }

@@ -38,6 +38,16 @@ public final class Nodes {
         return provider.equals("generic");
     }
 
+    /// Whether a node has no certificate for its API, as far as the folder knows: it joined by itself, or was not provisioned
+    /// to the end. A folder that has no node's certificate, such as another operator's, knows nothing of them.
+    public static boolean lacksCertificate(ClusterState cluster, Machine machine) {
+        Path certificate = cluster.serverCertificate(machine.name());
+        return !Files.exists(certificate)
+                && Files.isDirectory(certificate.resolveSibling("."))
+                && !isExternal(machine)
+                && isNode(cluster, machine);
+    }
+
     /// The port of nodes' Docker API: `BELT_API_PORT` where they are reached through a port mapping.
     public static int apiPort(Invocation invocation) {
         return invocation

@@ -20,6 +20,7 @@ import belt.provider.Capability;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import belt.provision.ssh.SshClient;
+import belt.provision.ssh.connect.SshProblem;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -325,6 +326,13 @@ public final class Examination {
                     List.of(node),
                     List.of(node + " is stopped"),
                     "belt start NODE");
+        }
+        if (problem.code() instanceof SshProblem) { // its socket was tried
+            return new Finding(
+                    Cause.NODE_SILENT,
+                    List.of(node),
+                    List.of(String.valueOf(problem.getMessage())),
+                    "belt machine provision NODE");
         }
         var certificate = clusterContext.cluster().serverCertificate(node);
         if (problem instanceof BeltException.Unreachable

@@ -329,13 +329,18 @@ record PacketWay(
                         .map(Endpoint::answer)
                         .findFirst()
                         .orElse("missing");
-        int port = there.ports().stream().mapToInt(Port::target).findFirst().orElse(0);
-        String socket = target.address() + ":" + port;
-        return switch (answer) {
+        Optional<Port> port = there.ports().stream().filter(this::isTried).findFirst();
+        boolean tcp = port.filter(each -> !each.protocol().equals("tcp")).isEmpty();
+        String socket =
+                target.address() + ":" + port.map(Port::target).orElse(0) + (tcp ? "" : "/udp");
+        // an older beltd tries a TCP port, whichever was asked for
+        boolean other = !tcp && (answer.equals("accepts") || answer.equals("refuses"));
+        return switch (other ? "pings" : answer) {
+            case "takes-datagrams" -> Hop.of(where, socket + " does not refuse datagrams", fault);
             case "accepts" -> Hop.of(where, socket + " accepts connections", fault);
             case "pings" -> Hop.of(where, target.address() + " answers", fault);
             case "" -> Hop.of(where, target.address(), fault);
-            case "refuses" -> {
+            case "refuses", "refuses-datagrams" -> {
                 String what = "nothing listens on " + socket;
                 yield new Hop(
                         where,
@@ -352,6 +357,12 @@ record PacketWay(
                                 () -> finding(Cause.TASK_SILENT, node, name + ": " + what)));
             }
         };
+    }
+
+    private boolean isTried(Port port) {
+        return question.port().isEmpty()
+                ? port.protocol().equals("tcp")
+                : port.key().equals(question.port());
     }
 
     /// What was found about a node as a whole.

@@ -89,7 +89,11 @@ public final class WayFinder {
                 clusterContext.cluster().inventory().machines().stream()
                         .filter(each -> each.name().equals(start))
                         .flatMap(each ->
-                                apis.of(each).serviceForwarding(client.id()).networks().stream())
+                                apis
+                                        .of(each)
+                                        .serviceForwarding(client.id(), "")
+                                        .networks()
+                                        .stream())
                         .map(OnNetwork::id)
                         .toList();
         return follow(new Question(service.name(), "", start, networks), service, tasks(service));
@@ -134,18 +138,21 @@ public final class WayFinder {
                         .filter(each -> names.contains(each.name()))
                         .toList();
         Diagnosis diagnosis = new Examination(clusterContext, apis).runInTurn(machines);
-        var way = new PacketWay(question, some, forwarding(machines, service), diagnosis);
+        var way =
+                new PacketWay(
+                        question, some, forwarding(machines, service, question.port()), diagnosis);
         return new Way(service.name(), question.port(), way.hops(), tasks.size() - some.size());
     }
 
     private Map<String, ServiceForwarding> forwarding(
-            List<Machine> machines, ServiceSummary service) throws InterruptedException {
+            List<Machine> machines, ServiceSummary service, String port)
+            throws InterruptedException {
         List<Fanout.Job<ServiceForwarding>> jobs =
                 machines.stream()
                         .map(each ->
                                 new Fanout.Job<>(
                                         each.name(),
-                                        () -> apis.of(each).serviceForwarding(service.id())))
+                                        () -> apis.of(each).serviceForwarding(service.id(), port)))
                         .toList();
         var nodes = new HashMap<String, ServiceForwarding>();
         for (Outcome<ServiceForwarding> outcome : new Fanout(jobs.size()).run(jobs)) {

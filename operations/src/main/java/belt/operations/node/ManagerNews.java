@@ -62,8 +62,7 @@ record ManagerNews(ClusterContext clusterContext) {
             List<Machine> withoutApi =
                     silent.stream().filter(each -> !members.containsKey(each.name())).toList();
             if (allMoved && !withoutApi.isEmpty()) {
-                // a machine that joined by itself has no API before it is provisioned, which ends
-                // here again
+                // provisioning brings back an API that is silent, and ends here again
                 new NodeProvisioning(clusterContext, Progress.NONE)
                         .keepingVersions(true)
                         .provision(withoutApi);

@@ -1,6 +1,8 @@
 package belt.operations.ssh;
 
 import belt.client.ClusterClient;
+import belt.client.Link;
+import belt.client.Route;
 import belt.core.BeltException;
 import belt.operations.cluster.Nodes;
 import belt.operations.cluster.TranslatedServers;
@@ -8,15 +10,18 @@ import belt.operations.invocation.Invocation;
 import belt.operations.state.ClusterState;
 import belt.provider.Machine;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// Tunnels through SSH to the APIs of servers behind a router. They end when this is closed. Thread-safe.
+/// The ways through SSH to APIs that the operator does not reach directly: to the port of a server behind a router, and to
+/// the socket of a node without a certificate. They end when this is closed. Thread-safe.
 public final class ApiRoutes implements AutoCloseable {
     private static final int SSH_PORT = 22;
     private static final int KNOCK_MILLIS = 1000;
@@ -25,6 +30,7 @@ public final class ApiRoutes implements AutoCloseable {
     private final ClusterState cluster;
     private final Map<String, Optional<PortTunnel>> byMachine = new ConcurrentHashMap<>();
     private final Queue<PortTunnel> opened = new ConcurrentLinkedQueue<>();
+    private final Map<String, NodeSocket> sockets = new ConcurrentHashMap<>();
 
     public ApiRoutes(Invocation invocation, ClusterState cluster) {
         this.invocation = invocation;
@@ -81,8 +87,56 @@ public final class ApiRoutes implements AutoCloseable {
         return Optional.empty();
     }
 
+    /// Whether a machine's socket takes the place of its port, if that refuses connections.
+    public boolean hasSocket(Machine machine) {
+        return Nodes.lacksCertificate(cluster, machine)
+                && Nodes.apiPort(invocation) == ClusterClient.PORT;
+    }
+
+    /// For a machine with {@link #hasSocket}. Its port comes first: somebody else may have given it a certificate.
+    public Link portOrSocket(Machine machine, Route.Direct port) throws IOException {
+        try {
+            return port.open();
+        } catch (ConnectException refused) {
+            try {
+                return socket(machine).connect(machine);
+            } catch (BeltException e) {
+                throw noWay(machine, e, refused);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw refused;
+            }
+        }
+    }
+
+    /// A Unix socket on this host that leads to that of a machine with {@link #hasSocket}.
+    public Path socketFile(Machine machine) throws InterruptedException {
+        try {
+            return socket(machine).file(machine);
+        } catch (BeltException e) {
+            throw noWay(machine, e, e);
+        }
+    }
+
+    private NodeSocket socket(Machine machine) {
+        return sockets.computeIfAbsent(
+                machine.name(),
+                _ -> new NodeSocket(invocation, new ClusterSsh(invocation, cluster)));
+    }
+
+    private static BeltException noWay(Machine machine, BeltException ssh, Exception cause) {
+        return new BeltException.Unreachable(
+                        ssh.code(),
+                        machine.name()
+                                + " has no certificate for its API, which does not answer through SSH either: "
+                                + ssh.getMessage(),
+                        cause)
+                .withRemedy("belt machine provision " + machine.name());
+    }
+
     @Override
     public void close() {
         opened.forEach(PortTunnel::close);
+        sockets.values().forEach(NodeSocket::close);
     }
 }

@@ -2,6 +2,7 @@ package belt.operations.ssh;
 
 import belt.core.BeltException;
 import belt.operations.cluster.OperateProblem;
+import belt.operations.cluster.StoppedMachines;
 import belt.operations.invocation.Invocation;
 import belt.operations.state.ClusterState;
 import belt.provider.Machine;
@@ -88,7 +89,10 @@ public final class ClusterSsh {
                 .ifPresent(socket -> identities.add(new SshIdentity.Agent(socket)));
         return new SshClient(
                 new SshClient.Settings(identities, knownHosts(), firstContact, CONNECT),
-                logins(machines, identities),
+                new RunningLogins(
+                        logins(machines, identities),
+                        machines.stream().filter(StoppedMachines::isRecorded).toList(),
+                        new StoppedMachines(invocation, cluster)),
                 passphrases,
                 sudoPasswords);
     }

@@ -68,7 +68,10 @@ class PacketWayTest {
         List<String> targets =
                 serving ? List.of("10.0.0.1:80", "10.0.0.2:80", "10.0.0.3:80") : List.of();
         return new ServiceForwarding(
-                List.of(new Port(8080, "tcp", 80, state("port", "present"), targets)), networks);
+                List.of(
+                        new Port(8080, "tcp", 80, state("port", "present"), targets),
+                        new Port(5353, "udp", 53, "present", List.of("10.0.0.1:53"))),
+                networks);
     }
 
     private List<Hop> hops(Question question) {
@@ -164,5 +167,20 @@ class PacketWayTest {
         assertThat(cause(broken(other))).isEqualTo(Cause.PORT_ELSEWHERE);
         assertThat(cause(broken(new Question("web", "8080/tcp", "node9", List.of()))))
                 .isEqualTo(Cause.NODE_SILENT);
+    }
+
+    @Test
+    void aUdpPortIsJudgedByDatagrams() {
+        var udp = new Question("web", "5353/udp", "node1", List.of());
+        changed.put("answer 1", "takes-datagrams");
+        changed.put("answer 2", "refuses-datagrams");
+        assertThat(hops(udp))
+                .filteredOn(hop -> hop.where().startsWith("web."))
+                .extracting(Hop::what)
+                .containsExactly(
+                        "10.0.0.1:53/udp does not refuse datagrams",
+                        "nothing listens on 10.0.0.2:53/udp",
+                        "10.0.0.3 answers"); // an older beltd, which has tried TCP
+        assertThat(cause(broken(udp))).isEqualTo(Cause.TASK_REFUSES);
     }
 }

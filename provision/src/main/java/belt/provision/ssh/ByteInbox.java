@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -12,16 +14,32 @@ import java.util.function.BooleanSupplier;
 /// it neither polls once a second nor checks which threads are alive. When it is full, the writer blocks, and with it
 /// the whole session: JSch has no flow control per channel.
 final class ByteInbox {
-    private final byte[] ring;
+    private static final int FIRST_SIZE = 16 * 1024;
+
+    private final int capacity;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
+    private byte[] ring;
+    private Duration readLimit = Duration.ZERO;
     private int start;
     private int used;
     private boolean ended;
     private boolean abandoned;
 
+    /// @param capacity reached only if so much waits: thousands of streams may be open
     ByteInbox(int capacity) {
-        ring = new byte[capacity];
+        this.capacity = capacity;
+        this.ring = new byte[Math.min(capacity, FIRST_SIZE)];
+    }
+
+    /// Makes a read that waits longer fail with a `SocketTimeoutException`; zero for no limit.
+    void limitReads(Duration timeout) {
+        lock.lock();
+        try {
+            readLimit = timeout;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// The writer's end, used by the session. Closing it signals the end of the stream.
@@ -80,9 +98,12 @@ final class ByteInbox {
         try {
             int done = 0;
             while (done < length) {
-                awaitWhile(() -> used == ring.length && !abandoned && !ended);
+                awaitWhile(() -> used == capacity && !abandoned && !ended, Duration.ZERO);
                 if (abandoned || ended) {
                     return;
+                }
+                if (used == ring.length) {
+                    grow();
                 }
                 int end = (start + used) % ring.length;
                 int room = Math.min(ring.length - used, ring.length - end);
@@ -97,10 +118,18 @@ final class ByteInbox {
         }
     }
 
+    private void grow() {
+        byte[] larger = new byte[Math.min(capacity, 2 * ring.length)];
+        System.arraycopy(ring, start, larger, 0, ring.length - start);
+        System.arraycopy(ring, 0, larger, ring.length - start, start);
+        ring = larger;
+        start = 0;
+    }
+
     private int take(byte[] bytes, int offset, int length) throws IOException {
         lock.lock();
         try {
-            awaitWhile(() -> used == 0 && !ended && !abandoned);
+            awaitWhile(() -> used == 0 && !ended && !abandoned, readLimit);
             if (used == 0 || abandoned) {
                 return -1;
             }
@@ -115,10 +144,19 @@ final class ByteInbox {
         }
     }
 
-    private void awaitWhile(BooleanSupplier condition) throws InterruptedIOException {
+    private void awaitWhile(BooleanSupplier condition, Duration limit)
+            throws InterruptedIOException {
         try {
+            long leftNanos = limit.toNanos();
             while (condition.getAsBoolean()) {
-                changed.await();
+                if (limit.isZero()) {
+                    changed.await();
+                } else if (leftNanos > 0) {
+                    leftNanos = changed.awaitNanos(leftNanos);
+                } else {
+                    throw new SocketTimeoutException(
+                            "nothing came within " + limit.toMillis() + " ms");
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -8,6 +8,8 @@ import com.jcraft.jsch.JSchException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Duration;
+import java.util.function.Consumer;
 
 /// A connection to a Unix socket or a TCP port on a machine. Closing only the output signals the end of the stream to the peer, while
 /// its response can still be read: Docker's attach needs that.
@@ -16,7 +18,9 @@ import java.io.OutputStream;
 ///     waits
 /// @param output bytes to the peer; sent when flushed
 /// @param channel the underlying channel
-public record RemoteStream(InputStream input, OutputStream output, Closer channel)
+/// @param readLimit sets the time after which a read fails with a `SocketTimeoutException`; zero, as at first, for none
+public record RemoteStream(
+        InputStream input, OutputStream output, Closer channel, Consumer<Duration> readLimit)
         implements AutoCloseable {
     private static final int WAITING_BYTES = 1024 * 1024;
 
@@ -56,7 +60,7 @@ public record RemoteStream(InputStream input, OutputStream output, Closer channe
         OutputStream out = direct.getOutputStream();
         direct.connect(SshSession.CHANNEL_MILLIS);
         InputStream in = inbox.source();
-        return new RemoteStream(in, out, () -> closeAll(in, direct));
+        return new RemoteStream(in, out, () -> closeAll(in, direct), inbox::limitReads);
     }
 
     private static BeltException refused(SshSession session, String what, Exception cause) {

@@ -7,13 +7,16 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.service.ConvergenceDisplay;
 import belt.cli.output.Result;
+import belt.core.Words;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.Nodes;
 import belt.operations.monitor.MonitorRules;
 import belt.operations.monitor.MonitorStack;
 import belt.operations.stack.StackPlan;
 import belt.operations.stack.StackSpec;
+import belt.operations.state.ClusterState;
 import belt.provider.Machine;
 import java.util.List;
 
@@ -61,6 +64,9 @@ final class MonitorUp implements Command {
                             monitor.pushWith(database),
                             new MonitorRules(clusterContext).plan(database, node, call.get(port)))
                     .run(call, apis);
+            if (database == MonitorStack.Database.PROMETHEUS) {
+                warnOfUnreadable(call, clusterContext.cluster());
+            }
             if (call.planning()) {
                 return Exit.DONE;
             }
@@ -79,6 +85,23 @@ final class MonitorUp implements Command {
                                     .with("passwordFile", password),
                             url + "  user admin, password in " + password);
             return Exit.DONE;
+        }
+    }
+
+    /// Prometheus reads each node's API by TLS.
+    private static void warnOfUnreadable(Call call, ClusterState cluster) {
+        List<String> names =
+                Nodes.all(cluster).stream()
+                        .filter(each -> Nodes.lacksCertificate(cluster, each))
+                        .map(Machine::name)
+                        .toList();
+        if (!names.isEmpty()) {
+            call.out()
+                    .warn(
+                            "Prometheus cannot read "
+                                    + Words.count(names.size(), "node")
+                                    + " without a certificate for the API: belt machine provision "
+                                    + String.join(" ", names));
         }
     }
 }

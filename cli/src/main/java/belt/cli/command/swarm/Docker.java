@@ -57,13 +57,13 @@ final class Docker implements Command {
                                             ? apis.forCluster()
                                             : apis.forEngine());
             if (machines.size() > 1) {
-                return many(call, cluster, cli, machines);
+                return many(call, cluster, apis, cli, machines);
             }
             Machine machine = machines.getFirst();
             if (cli.isEmpty()) {
                 return new RemoteDocker(call, cluster).run(machine, call.arguments());
             }
-            int code = cli.get().run(cluster, machine, call.arguments());
+            int code = cli.get().run(apis, machine, call.arguments());
             if (code != 0) {
                 hint(call, apis, machine);
             }
@@ -74,7 +74,7 @@ final class Docker implements Command {
     /// Adds what docker's own message cannot tell.
     private static void hint(Call call, Apis apis, Machine machine) throws InterruptedException {
         String name = machine.name();
-        if (apis.refuses(machine)) {
+        if (apis.dockerHost(machine).startsWith("tcp:") && apis.refuses(machine)) {
             call.out()
                     .say(
                             "beltd does not run on "
@@ -108,13 +108,18 @@ final class Docker implements Command {
     }
 
     private static int many(
-            Call call, ClusterState cluster, Optional<DockerCli> cli, List<Machine> machines)
+            Call call,
+            ClusterState cluster,
+            Apis apis,
+            Optional<DockerCli> cli,
+            List<Machine> machines)
             throws InterruptedException {
         List<Fanout.Job<Integer>> jobs =
                 machines.stream()
                         .map(machine ->
                                 new Fanout.Job<>(
-                                        machine.name(), () -> one(call, cluster, cli, machine)))
+                                        machine.name(),
+                                        () -> one(call, cluster, apis, cli, machine)))
                         .toList();
         var codes = new LinkedHashMap<String, Integer>();
         for (Outcome<Integer> outcome : new Fanout(call.get(Globals.PARALLEL)).run(jobs)) {
@@ -130,10 +135,10 @@ final class Docker implements Command {
     }
 
     private static int one(
-            Call call, ClusterState cluster, Optional<DockerCli> cli, Machine machine)
+            Call call, ClusterState cluster, Apis apis, Optional<DockerCli> cli, Machine machine)
             throws InterruptedException {
         return cli.isPresent()
-                ? cli.get().runPrefixed(cluster, machine, call.arguments())
+                ? cli.get().runPrefixed(apis, machine, call.arguments())
                 : new RemoteDocker(call, cluster).runPrefixed(machine, call.arguments());
     }
 }

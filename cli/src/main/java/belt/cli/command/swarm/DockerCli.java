@@ -7,6 +7,7 @@ import belt.operations.api.Apis;
 import belt.operations.api.SwarmProblem;
 import belt.operations.invocation.Programs;
 import belt.operations.state.ClusterState;
+import belt.provider.IpAddress;
 import belt.provider.Machine;
 import java.io.BufferedReader;
 import java.io.File;
@@ -44,12 +45,14 @@ final class DockerCli {
         variables.put("DOCKER_TLS_VERIFY", "1");
         variables.put(
                 "DOCKER_HOST",
-                "tcp://" + Apis.address(machine) + ":" + Apis.port(call.invocation()));
+                "tcp://" + IpAddress.withPort(Apis.address(machine), Apis.port(call.invocation())));
         variables.put("DOCKER_CERT_PATH", cluster.certificates().toAbsolutePath().toString());
         return variables;
     }
 
-    private ProcessBuilder builder(ClusterState cluster, Machine machine, List<String> words) {
+    private ProcessBuilder builder(Apis apis, Machine machine, List<String> words)
+            throws InterruptedException {
+        String host = apis.dockerHost(machine);
         var line = new ArrayList<String>();
         line.add(program.toString());
         line.addAll(words);
@@ -59,7 +62,12 @@ final class DockerCli {
         env.putAll(call.io().env());
         env.remove("DOCKER_CONTEXT"); // would win over DOCKER_HOST
         env.remove("DOCKER_TLS");
-        env.putAll(variables(call, cluster, machine));
+        env.putAll(variables(call, call.cluster(), machine));
+        env.put("DOCKER_HOST", host);
+        if (host.startsWith("unix:")) {
+            env.remove("DOCKER_TLS_VERIFY");
+            env.remove("DOCKER_CERT_PATH");
+        }
         return builder;
     }
 
@@ -67,9 +75,9 @@ final class DockerCli {
     ///
     /// @return its exit code
     @SuppressWarnings("ReferenceEquality") // the very stream of the process is meant
-    int run(ClusterState cluster, Machine machine, List<String> words) throws InterruptedException {
+    int run(Apis apis, Machine machine, List<String> words) throws InterruptedException {
         Io io = call.io();
-        ProcessBuilder builder = builder(cluster, machine, words);
+        ProcessBuilder builder = builder(apis, machine, words);
         // a test's streams are not the process's
         boolean own = io.in() == System.in;
         if (own) {
@@ -91,11 +99,10 @@ final class DockerCli {
     /// Runs it without input, and prints each line behind the node's name.
     ///
     /// @return its exit code
-    int runPrefixed(ClusterState cluster, Machine machine, List<String> words)
-            throws InterruptedException {
+    int runPrefixed(Apis apis, Machine machine, List<String> words) throws InterruptedException {
         try {
             Process process =
-                    builder(cluster, machine, words)
+                    builder(apis, machine, words)
                             .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                             .start();
             try {

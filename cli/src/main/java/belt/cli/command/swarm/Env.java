@@ -7,6 +7,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
+import belt.operations.cluster.Nodes;
 import belt.operations.state.ClusterState;
 import belt.provider.Machine;
 import java.util.List;
@@ -56,6 +57,13 @@ final class Env implements Command {
                             ? apis.forEngine()
                             : NodeSelection.of(call.invocation(), List.of(call.argument(0)))
                                     .getFirst();
+            if (Nodes.lacksCertificate(cluster, machine)) {
+                call.out()
+                        .warn(
+                                machine.name()
+                                        + " has no certificate for its API yet: belt machine provision "
+                                        + machine.name());
+            }
             Map<String, String> variables = DockerCli.variables(call, cluster, machine);
             variables.put("DOCKER_MACHINE_NAME", machine.name());
             return variables;

@@ -94,7 +94,7 @@ final class Exec implements Command {
                 ClusterClient client = apis.manager().client();
                 Optional<TaskSummary> task = task(client, where);
                 if (task.isPresent()) {
-                    return inContainer(call, cluster, client, task.get());
+                    return inContainer(call, cluster, apis, client, task.get());
                 }
                 if (machine.isEmpty()) {
                     throw unknown(
@@ -112,7 +112,8 @@ final class Exec implements Command {
                 .one(machine.get(), script(call), asRoot(call));
     }
 
-    private int inContainer(Call call, ClusterState cluster, ClusterClient client, TaskSummary task)
+    private int inContainer(
+            Call call, ClusterState cluster, Apis apis, ClusterClient client, TaskSummary task)
             throws InterruptedException {
         Machine machine = machine(cluster, client.requireNode(task.nodeId()));
         String container = task.document().text("Status", "ContainerStatus", "ContainerID");
@@ -128,7 +129,7 @@ final class Exec implements Command {
         Optional<DockerCli> cli = DockerCli.find(call);
         List<String> words = words(call, container, cli.isPresent());
         return cli.isPresent()
-                ? cli.get().run(cluster, machine, words)
+                ? cli.get().run(apis, machine, words)
                 : new RemoteDocker(call, cluster).run(machine, words);
     }
 

@@ -5,6 +5,7 @@ import belt.cli.term.Io;
 import belt.core.BeltException;
 import belt.core.ShellWords;
 import belt.operations.api.SwarmProblem;
+import belt.operations.cluster.Nodes;
 import belt.operations.ssh.ClusterSsh;
 import belt.operations.state.ClusterState;
 import belt.provider.Machine;
@@ -60,7 +61,8 @@ final class RemoteDocker {
                 new ClusterSsh(call.invocation(), cluster)
                         .client(List.of(machine))
                         .connect(ClusterSsh.target(machine))) {
-            return session.run(command);
+            // provisioning is what lets the account use the socket
+            return session.run(Nodes.lacksCertificate(cluster, machine) ? command.root() : command);
         }
     }
 

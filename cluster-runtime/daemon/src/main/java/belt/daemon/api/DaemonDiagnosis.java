@@ -158,9 +158,10 @@ record DaemonDiagnosis(
     }
 
     @Override
-    public Consumer<JsonWriter> forwarding(String service) throws InterruptedException {
+    public Consumer<JsonWriter> forwarding(String service, String port)
+            throws InterruptedException {
         ServiceForwarding found = networks.forwarding(new ServiceId(service));
-        return new ForwardingJson(found, networks.answers(found));
+        return new ForwardingJson(found, networks.answers(found, port));
     }
 
     @Override

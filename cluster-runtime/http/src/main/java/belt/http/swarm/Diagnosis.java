@@ -33,7 +33,8 @@ public interface Diagnosis {
     /// How the node forwards connections to a service, as JSON.
     ///
     /// @param service its id
-    Consumer<JsonWriter> forwarding(String service) throws InterruptedException;
+    /// @param port the published one at which its tasks are tried, `5353/udp`; empty for the first one of TCP
+    Consumer<JsonWriter> forwarding(String service, String port) throws InterruptedException;
 
     /// Restores what others changed in the kernel.
     ///
@@ -57,7 +58,7 @@ public interface Diagnosis {
         }
 
         @Override
-        public Consumer<JsonWriter> forwarding(String service) {
+        public Consumer<JsonWriter> forwarding(String service, String port) {
             throw missing();
         }
 

@@ -30,7 +30,10 @@ final class DiagnosisApi {
                         "GET",
                         "/belt/v1/diagnosis/services/{id}",
                         (exchange, parts) ->
-                                exchange.json(200, diagnosis.forwarding(parts.getFirst())))
+                                exchange.json(
+                                        200,
+                                        diagnosis.forwarding(
+                                                parts.getFirst(), exchange.query().text("port"))))
                 .on("POST", "/belt/v1/diagnosis/repair", (exchange, _) -> repair(exchange));
     }
 

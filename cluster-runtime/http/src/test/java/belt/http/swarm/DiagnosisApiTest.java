@@ -44,8 +44,8 @@ class DiagnosisApiTest {
         }
 
         @Override
-        public Consumer<JsonWriter> forwarding(String service) {
-            return json -> json.object(o -> o.text("Service", service));
+        public Consumer<JsonWriter> forwarding(String service, String port) {
+            return json -> json.object(o -> o.text("Service", (service + " " + port).strip()));
         }
 
         @Override
@@ -103,6 +103,8 @@ class DiagnosisApiTest {
                                 Map.of(2, "10.77.1.2", 3, "fd00::3")));
         assertThat(ask("GET", "/belt/v1/diagnosis")).contains("\"MTU\":1500");
         assertThat(ask("GET", "/belt/v1/diagnosis/services/s1")).contains("\"Service\":\"s1\"");
+        assertThat(ask("GET", "/belt/v1/diagnosis/services/s1?port=53%2Fudp"))
+                .contains("s1 53/udp");
         assertThat(ask("POST", "/belt/v1/diagnosis/repair")).contains("\"Repairs\":7");
     }
 

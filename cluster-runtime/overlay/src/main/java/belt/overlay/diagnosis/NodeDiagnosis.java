@@ -52,7 +52,13 @@ public final class NodeDiagnosis {
     /// Whether the service's tasks on this node answer, by their addresses.
     public Map<String, TaskKnock.Answer> answers(ServiceForwarding forwarding)
             throws InterruptedException {
-        return new TaskKnock(host).at(forwarding);
+        return answers(forwarding, "");
+    }
+
+    /// The same for one of its published ports, `5353/udp`; empty for the first one of TCP.
+    public Map<String, TaskKnock.Answer> answers(ServiceForwarding forwarding, String port)
+            throws InterruptedException {
+        return new TaskKnock(host).at(forwarding, port);
     }
 
     /// Restores what others changed in the kernel.

@@ -7,16 +7,22 @@ import belt.overlay.kernel.Host;
 import belt.overlay.kernel.ServiceForwarding;
 import belt.overlay.kernel.ServiceForwarding.Endpoint;
 import belt.overlay.kernel.ServiceForwarding.OnNetwork;
+import belt.overlay.kernel.ServiceForwarding.Port;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.PortUnreachableException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Tries whether a service's tasks on this node answer, from within their networks.
 ///
@@ -28,7 +34,11 @@ public record TaskKnock(Host host) {
         ACCEPTS,
         /// The task is there, but nothing listens on the port.
         REFUSES,
-        /// It answers a ping; the service's port is unknown, or is none of TCP.
+        /// The task is there, and has not refused a datagram to the port. It need not answer one.
+        TAKES_DATAGRAMS,
+        /// The task is there, and says that nothing listens on the UDP port.
+        REFUSES_DATAGRAMS,
+        /// It answers a ping; the service's port is unknown, or is one of SCTP.
         PINGS,
         SILENT
     }
@@ -39,13 +49,18 @@ public record TaskKnock(Host host) {
     private static final int MOST = 16;
 
     /// The answers by address, of some of the tasks.
-    Map<String, Answer> at(ServiceForwarding forwarding) throws InterruptedException {
-        int port =
+    ///
+    /// @param published the port to try, `5353/udp`; empty for the service's first one of TCP
+    Map<String, Answer> at(ServiceForwarding forwarding, String published)
+            throws InterruptedException {
+        Optional<Port> port =
                 forwarding.ports().stream()
-                        .filter(each -> each.protocol() == Protocol.TCP)
-                        .mapToInt(ServiceForwarding.Port::target)
-                        .findFirst()
-                        .orElse(0);
+                        .filter(each ->
+                                published.isEmpty()
+                                        ? each.protocol() == Protocol.TCP
+                                        : published.equalsIgnoreCase(
+                                                each.published() + "/" + each.protocol().name()))
+                        .findFirst();
         var jobs = new ArrayList<Fanout.Job<Answer>>();
         for (OnNetwork network : forwarding.networks()) {
             String place = host.place(network.id());
@@ -67,12 +82,36 @@ public record TaskKnock(Host host) {
         return answers;
     }
 
-    private static Answer ask(String address, int port) throws IOException {
+    private static Answer ask(String address, Optional<Port> port) throws IOException {
         int millis = Math.toIntExact(PATIENCE.toMillis());
         InetAddress task = InetAddress.ofLiteral(address);
-        if (port == 0) {
+        if (port.isEmpty() || port.get().protocol() == Protocol.SCTP) {
             return task.isReachable(millis) ? Answer.PINGS : Answer.SILENT;
         }
+        int target = port.get().target();
+        return port.get().protocol() == Protocol.UDP
+                ? send(task, target, millis)
+                : connect(task, target, millis);
+    }
+
+    /// Only a closed port is sure to answer. The datagram holds a line end: a connected socket sends no empty one.
+    private static Answer send(InetAddress task, int port, int millis) throws IOException {
+        try (var socket = new DatagramSocket()) {
+            socket.connect(new InetSocketAddress(task, port));
+            socket.setSoTimeout(millis);
+            socket.send(new DatagramPacket(new byte[] {'\n'}, 1));
+            socket.receive(new DatagramPacket(new byte[1], 1));
+            return Answer.TAKES_DATAGRAMS;
+        } catch (PortUnreachableException _) {
+            return Answer.REFUSES_DATAGRAMS;
+        } catch (SocketTimeoutException _) {
+            return task.isReachable(millis) ? Answer.TAKES_DATAGRAMS : Answer.SILENT;
+        } catch (IOException _) { // no route
+            return Answer.SILENT;
+        }
+    }
+
+    private static Answer connect(InetAddress task, int port, int millis) throws IOException {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(task, port), millis);
             return Answer.ACCEPTS;
