@@ -2,7 +2,10 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.operations.cluster.ClusterKeys;
+import belt.operations.state.Workspace;
 import belt.provider.aws.testkit.FakeEc2;
+import belt.provider.digitalocean.testkit.FakeDigitalOcean;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,6 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The machine commands from the command line to EC2's wire format and back, with Docker Machine's word for it.
@@ -117,7 +121,7 @@ class Ec2CommandsTest {
                 """,
                 "site aws/us-east-1 (m) has 172.31.0.0/16 and site aws/eu-west-1 (w) has 172.31.0.0/16",
                 "vpc-id",
-                "join.sites-overlap");
+                "try:  belt help join.sites-overlap");
     }
 
     @Test
@@ -129,6 +133,110 @@ class Ec2CommandsTest {
                 """,
                 "the manager m of site default has no public address, so site aws/us-east-1 (w) cannot reach it",
                 "join.site-unreachable");
+    }
+
+    @Test
+    void upRefusesTwoSitesThatCannotReachEachOther() throws IOException {
+        refusesFile(
+                """
+                  - {name: m, role: manager}
+                  - {name: a, provider: generic, options: {address: "127.0.0.1:1", site: office}}
+                  - {name: b, provider: generic, options: {address: "127.0.0.1:2", site: home}}
+                """,
+                "site office (a) and site home (b) both have nodes without a public address",
+                "try:  belt help join.site-unreachable");
+    }
+
+    /// The second run has the server on record as one that does not answer.
+    @Test
+    @Timeout(60)
+    void upRefusesAWrongSshPortAtOnceAndTakesTheCorrectedOne() throws IOException {
+        Files.writeString(
+                Files.createDirectory(folder.resolve("bundle"))
+                        .resolve("beltd-0.2.0-linux-amd64.tar.gz"),
+                "never sent");
+        for (int port : List.of(1, 2)) {
+            Path file =
+                    Files.writeString(
+                            folder.resolve("belt.yaml"),
+                            """
+                            cluster: demo
+                            provider: aws
+                            machines:
+                              - {name: m, role: manager}
+                              - {name: home, provider: generic, options: {address: "127.0.0.1:%d", site: home}}
+                            """
+                                    .formatted(port));
+            run.belt(7, "up", file.toString(), "-y", "--accept-risk", "cost");
+            assertThat(run.err)
+                    .contains(
+                            "belt: home (root@127.0.0.1:"
+                                    + port
+                                    + ") does not answer: Connection refused")
+                    .contains("try:  ssh-keyscan -p " + port + " 127.0.0.1");
+            assertThat(ec2.liveInstances("us-east-1")).isEmpty();
+        }
+    }
+
+    private void makesWeb1() {
+        run.belt(0, "cluster", "new", "--driver", "aws", "demo");
+        run.belt(0, "use", "demo");
+        run.belt(0, "create", "t3.micro", "web1", "--bare", "--budget", "90");
+    }
+
+    @Test
+    void aStoppedMachineIsNotDialled() throws IOException {
+        makesWeb1();
+        new ClusterKeys(Workspace.find(folder).require("demo"), InstantSource.system())
+                .ensureClientCertificate("ada");
+        run.belt(0, "machine", "stop", "web1");
+        for (String line :
+                List.of(
+                        "ssh web1 -- true",
+                        "logs --unit beltd web1",
+                        "node ls",
+                        "docker --host web1 ps")) {
+            assertThat(run.run(line.split(" "))).as(line).isNotZero();
+            assertThat(run.err)
+                    .as(line)
+                    .contains("web1 is stopped", "belt start web1")
+                    .doesNotContain("172.31.");
+        }
+
+        Path inventory = folder.resolve(".belt/demo/machines.jsonl");
+        String stopped = Files.readString(inventory);
+        run.belt(0, "machine", "start", "web1");
+        Files.writeString(inventory, stopped);
+        run.belt(7, "node", "ls");
+        assertThat(run.err)
+                .contains("web1 is on record as stopped, but runs at ", "belt start web1");
+    }
+
+    @Test
+    void anAdoptedClusterKeepsItsSites(@TempDir Path other) {
+        makesWeb1();
+        var laptop = new BeltRun(other);
+        run.env.forEach(laptop.env::putIfAbsent);
+        laptop.belt(0, "adopt", "tag:demo", "--driver", "aws");
+        laptop.belt(0, "-c", "demo", "ls", "-o", "wide");
+        assertThat(laptop.out).contains("aws/us-east-1");
+        assertThat(other.resolve(".belt/demo/sites")).exists();
+    }
+
+    @Test
+    void theFirewallsPlanNamesEachOfSeveralProviders() {
+        try (var ocean = FakeDigitalOcean.start(InstantSource.system())) {
+            ocean.faults().hurry();
+            run.env.put("DIGITALOCEAN_API_URL", ocean.endpoint().toString());
+            run.env.put("DIGITALOCEAN_ACCESS_TOKEN", FakeDigitalOcean.TOKEN);
+            makesWeb1();
+            run.belt(0, "create", "1gb", "web2", "-d", "digitalocean", "--bare", "--budget", "90");
+            run.belt(0, "firewall", "plan", "--admin-cidr", "203.0.113.7");
+            assertThat(run.out)
+                    .containsOnlyOnce("PROVIDER")
+                    .containsPattern("add\\s+tcp 22\\s.*\\saws\n")
+                    .containsPattern("add\\s+tcp 22\\s.*\\sdigitalocean\n");
+        }
     }
 
     @Test

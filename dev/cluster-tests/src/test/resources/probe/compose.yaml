@@ -13,7 +13,7 @@ services:
     volumes: ["/usr:/usr:ro", "/usr/lib:/lib:ro", "/usr/lib64:/lib64:ro"]
     configs:
       - {source: probe, target: /probe.py}
-    ports: ["9000:9000", "9000:9000/udp"]
+    ports: ["9000:9000", "9000:9000/udp", "9001:9001/udp"] # nothing listens on the last one
     networks: [pairs]
     deploy: {mode: global}
 

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.cluster.cloud.Capture;
 import belt.cluster.cloud.OwnServer;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// One cluster across the fake EC2, the fake DigitalOcean and an own server behind NAT, with managers at both clouds.
@@ -16,19 +20,96 @@ class AcrossSitesIT extends CloudClusterContract {
     private static final String SERVER = "basement";
     private static final String MARKER = "only-for-members";
 
+    private static final String CLOUDS =
+            """
+            provider: aws
+            machines:
+              - {name: manager1, role: manager}
+              - {name: worker1}
+              - {name: "manager[2:3]", role: manager, provider: digitalocean}
+            """;
+
+    /// The server's links, routes, rules and tables that an engine alone does not have.
+    private static final String BELTS_THINGS =
+            "ls /opt/belt 2>/dev/null; docker ps -q; ip netns list; wg show interfaces; ip -o link | grep belt;"
+                    + " ip route show table all | grep -E 'belt| table [0-9]'; nft list tables | grep belt;"
+                    + " iptables-save | grep -i belt; ip rule | grep -v -E 'lookup (local|main|default)$'";
+
+    private final Map<String, Operator.Result> refusals = new HashMap<>();
+
     @Override
     String machines() throws IOException, InterruptedException {
-        return """
-        provider: aws
-        machines:
-          - {name: manager1, role: manager}
-          - {name: worker1}
-          - {name: "manager[2:3]", role: manager, provider: digitalocean}
-          - name: %s
-            provider: generic
-            options: {address: "%s", ssh-user: %s, ssh-key: %s}
-        """
-                .formatted(SERVER, OwnServer.SSH, OwnServer.USER, bed.ownServer().key());
+        return withServer("worker", "");
+    }
+
+    /// @param more options, each after a comma
+    private String withServer(String role, String more) throws IOException, InterruptedException {
+        return CLOUDS
+                + "  - {name: %s, role: %s, provider: generic, options: {address: \"%s\", ssh-user: %s, ssh-key: %s%s}}\n"
+                        .formatted(
+                                SERVER,
+                                role,
+                                OwnServer.SSH,
+                                OwnServer.USER,
+                                bed.ownServer().key(),
+                                more);
+    }
+
+    /// The second one makes the server a node, which the cluster's own file then finds done.
+    @Override
+    void triesBadFiles() throws IOException, InterruptedException {
+        tries("interface", withServer("worker", ", cluster-address: eth7"));
+        tries("manager", withServer("manager", ""));
+        tries(
+                "pool",
+                "default-addr-pool: 192.168.1.128/25\ndefault-addr-pool-mask-length: 28\n"
+                        + machines());
+    }
+
+    private void tries(String fault, String keys) throws IOException {
+        describe(keys);
+        Operator.Result result = belt("up", "-y", "--accept-risk", "cost", "belt.yaml");
+        refusals.put(fault, result);
+        assertThat(bed.ec2().guests()).as(result.err()).isEmpty();
+        assertThat(bed.ocean().paid()).as(result.err()).isEmpty();
+    }
+
+    private void wasRefused(String fault, int code, String... words) {
+        Operator.Result result = Objects.requireNonNull(refusals.get(fault));
+        assertThat(result.err()).contains(words);
+        assertThat(result.code()).isEqualTo(code);
+    }
+
+    @Test
+    @Order(0)
+    void anUnknownInterfaceIsRefusedBeforeMachinesAreMade() {
+        wasRefused(
+                "interface",
+                2,
+                "its cluster address eth7 is neither one of its interfaces",
+                "it has eth0 (192.168.1.10)",
+                "try:  belt create any basement --driver generic --define cluster-address=eth0");
+    }
+
+    @Test
+    @Order(0)
+    void aManagerBehindNatIsRefusedBeforeMachinesAreMade() {
+        wasRefused(
+                "manager",
+                2,
+                "the manager basement of site default has no public address",
+                "or make it a worker",
+                "try:  belt create any basement --driver generic --define public-address=ADDRESS");
+    }
+
+    @Test
+    @Order(0)
+    void aPoolInTheServersLanIsRefusedBeforeMachinesAreMade() {
+        wasRefused(
+                "pool",
+                6,
+                "the address pool 192.168.1.128/25 overlaps 192.168.1.0/24, a route, address or name server of basement",
+                "try:  belt help swarm.pool-in-use");
     }
 
     @Override
@@ -84,12 +165,30 @@ class AcrossSitesIT extends CloudClusterContract {
     }
 
     @Test
-    @Order(22)
-    void theOwnServerKeepsNothingOfTheCluster() throws Exception {
-        String left =
-                bed.askAll(
-                        "ls /opt/belt 2>/dev/null; docker ps -q; ip netns list; ip -o link | grep belt;"
-                                + " nft list tables | grep belt; ip rule | grep -v -E 'lookup (local|main|default)'");
-        assertThat(left.strip().lines()).containsExactly("> server");
+    @Order(10)
+    void dockerReachesTheServerBehindNat() {
+        assertThat(ok("docker", "--host", SERVER, "info", "--format", "{{.Name}}"))
+                .isEqualTo(SERVER + "\n");
+    }
+
+    @Test
+    @Tag("full")
+    @Order(15)
+    void theMonitorWorksAcrossSites() throws Exception {
+        theMonitorReadsEveryNodeAndLetsOnlyTheOperatorIn();
+    }
+
+    @Test
+    @Order(21)
+    void aServerThatIsTakenOutOfTheFileKeepsNothingOfTheCluster() throws Exception {
+        assertThat(onServer(BELTS_THINGS))
+                .contains("belt-sites", "belt_guard", " table ", "lookup");
+        describe(CLOUDS);
+        ok("up", "-y", "--accept-risk", "data-loss", "belt.yaml");
+        assertThat(onServer(BELTS_THINGS)).isBlank();
+    }
+
+    private String onServer(String script) throws InterruptedException {
+        return bed.askAll(script).split("> server", -1)[1];
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What holds for every cluster that `belt up` makes with default options at the fake clouds. The steps build on each
-/// other; a subclass adds its own between 10 and 19.
+/// other; a subclass adds its own from 10 to 19, and from 21 to 29 those that change the nodes.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class CloudClusterContract {
@@ -35,6 +35,7 @@ abstract class CloudClusterContract {
     /// Every cluster has it at a cloud.
     static final String WORKER = "worker1";
 
+    private static final String BELT = Operator.CLONE.resolve("belt").toString();
     private static final Pattern NODE = Pattern.compile("on node (\\S+)");
     private static final String TEN_MB = "10000000";
 
@@ -62,8 +63,17 @@ abstract class CloudClusterContract {
         return nodes();
     }
 
-    /// Adds the nodes that are not in the file.
-    void grow() throws IOException, InterruptedException {}
+    /// The workers that are not in the file, and join by their user data.
+    List<String> joiners() {
+        return List.of();
+    }
+
+    /// Runs before the cluster's own file.
+    void triesBadFiles() throws IOException, InterruptedException {}
+
+    void describe(String keys) throws IOException {
+        operator.file("belt.yaml", "cluster: sky\ncompose: compose.yaml\n" + keys);
+    }
 
     @BeforeAll
     void comesUpFromOneFile(@TempDir Path folder) throws IOException, InterruptedException {
@@ -71,18 +81,29 @@ abstract class CloudClusterContract {
         Needs.assumeProgram("tcpdump");
         bed = CloudBed.start(Operator.CLONE, folder.resolve("disks"));
         operator = new Operator(Operator.CLONE, folder).with(bed.environment());
-        operator.file("belt.yaml", "cluster: sky\ncompose: compose.yaml\n" + machines());
+        String machines = machines();
         for (String name : List.of("compose.yaml", "probe.py")) {
             Files.copy(Path.of("src/test/resources/probe", name), folder.resolve(name));
         }
         before = HostState.now();
         try {
+            triesBadFiles();
+            describe(machines);
             ok("up", "-y", "--accept-risk", "cost", "belt.yaml");
-            grow();
+            joiners().forEach(this::joinsByItself);
         } catch (AssertionError e) {
             portray();
             throw e;
         }
+    }
+
+    /// There is no registry: the image `hello` is copied.
+    private void joinsByItself(String name) {
+        ok("create", "-y", "--accept-risk", "cost", "1gb", name, "--join", "worker");
+        shell(
+                        "'%1$s' docker --host manager1 save hello | '%1$s' docker --host %2$s load"
+                                .formatted(BELT, name))
+                .succeeds();
     }
 
     @Test
@@ -199,6 +220,58 @@ abstract class CloudClusterContract {
         assertThat(ok("up", "-y", "belt.yaml")).startsWith("nothing to do");
     }
 
+    /// For the nodes whose API the operator reaches through SSH alone.
+    void answersTheOperator(String node) {
+        assertThat(ok("docker", "--host", node, "info", "--format", "{{.Name}}"))
+                .isEqualTo(node + "\n");
+        assertThat(ok("logs", "--unit", "beltd", "--tail", "5", node)).isNotBlank();
+        assertThat(ok("net", "explain", "9000/udp", "--from", node))
+                .containsPattern(
+                        "on " + node + "\\s+ok\\s+\\S+:9000/udp does not refuse datagrams");
+    }
+
+    /// With Debian's Prometheus. Debian has no Grafana: a web server takes its place.
+    void theMonitorReadsEveryNodeAndLetsOnlyTheOperatorIn() throws InterruptedException {
+        Needs.assumeProgram("prometheus");
+        shell(
+                        """
+                        set -e
+                        on() { '%s' docker --host %s "$@"; }
+                        named() { grep -ho "$1:v*[0-9.]*" '%s'; }
+                        mkdir -p root/tmp
+                        cp --parents -L $(which prometheus) $(ldd $(which prometheus) | grep -o '/lib[^ ]*') root
+                        tar -c -C root . | on import -c 'ENTRYPOINT ["prometheus"]' - $(named prom/prometheus)
+                        on commit -c 'ENTRYPOINT ["busybox", "httpd", "-f", "-p", "3000"]' $(on create hello) $(named grafana/grafana)
+                        """
+                                .formatted(
+                                        BELT,
+                                        WORKER,
+                                        Operator.CLONE.resolve("examples/monitor/compose.yaml")))
+                .succeeds();
+        Operator.Result up = belt("monitor", "up", "-y", WORKER).succeeds();
+        for (String joiner : joiners()) {
+            assertThat(up.err()).contains("belt machine provision " + joiner);
+            ok("machine", "provision", joiner);
+        }
+        String grafana = up.out().lines().toList().getLast().split(" ")[0];
+        String knock = "curl -sS -m 2 -o /dev/null " + grafana;
+        shell(knock).succeeds();
+        assertThat(shell("ip netns exec internet " + knock).code())
+                .as("a stranger's curl times out")
+                .isEqualTo(28);
+        String ask =
+                "sudo docker exec $(sudo docker ps -q -f name=monitor_grafana) busybox wget -qO- 'http://prometheus:9090/api/v1/query?query=sum(up)'";
+        becomes(
+                "the nodes that Prometheus reads",
+                () ->
+                        belt("ssh", WORKER, "--", ask)
+                                .out()
+                                .strip()
+                                .replaceAll(".*,\"(\\d+)\"].*", "$1"),
+                Integer.toString(nodes().size()));
+        ok("monitor", "down", "-y");
+    }
+
     @Test
     @Order(20)
     void aWorkerServesAgainAfterAStopAndAStart() throws Exception {
@@ -210,7 +283,7 @@ abstract class CloudClusterContract {
     }
 
     @Test
-    @Order(21)
+    @Order(30)
     void downLeavesNothing() throws Exception {
         ok("down", "-y", "--accept-risk", "data-loss", "belt.yaml");
         assertThat(bed.ec2().guests()).isEmpty();
@@ -282,8 +355,8 @@ abstract class CloudClusterContract {
         return belt(words).succeeds().out();
     }
 
-    private Operator.Result belt(String... words) {
-        var command = new ArrayList<>(List.of(Operator.CLONE.resolve("belt").toString()));
+    Operator.Result belt(String... words) {
+        var command = new ArrayList<>(List.of(BELT));
         command.addAll(List.of(words));
         return run(command);
     }

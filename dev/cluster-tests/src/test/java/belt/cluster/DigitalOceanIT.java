@@ -3,7 +3,6 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.cloud.Capture;
-import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -22,17 +21,9 @@ class DigitalOceanIT extends CloudClusterContract {
         """;
     }
 
-    /// There is no registry: the image `hello` is copied.
     @Override
-    void grow() throws IOException, InterruptedException {
-        ok("create", "-y", "--accept-risk", "cost", "1gb", "joiner1", "--join", "worker");
-        assertThat(operator.belt("doctor").out()).contains("fix: belt machine provision joiner1");
-        ok("machine", "provision", "joiner1"); // the certificate of its API, which the doctor asks
-        String belt = Operator.CLONE.resolve("belt").toString();
-        shell(
-                        "'%1$s' ssh manager1 -- docker save hello | '%1$s' ssh joiner1 -- docker load"
-                                .formatted(belt))
-                .succeeds();
+    List<String> joiners() {
+        return List.of("joiner1");
     }
 
     @Override
@@ -50,5 +41,18 @@ class DigitalOceanIT extends CloudClusterContract {
             assertThat(outside.packets("ip")).as("the operator's SSH").isNotEmpty();
             assertThat(outside.packets(Capture.BETWEEN_MACHINES)).isEmpty();
         }
+    }
+
+    @Test
+    @Order(10)
+    void aNodeThatJoinedByItselfAnswersWithoutACertificate() {
+        answersTheOperator("joiner1");
+        assertThat(operator.folder().resolve(".belt/sky/certs/server/joiner1.pem")).doesNotExist();
+    }
+
+    @Test
+    @Order(15)
+    void theMonitorWorksBehindTheFirewall() throws Exception {
+        theMonitorReadsEveryNodeAndLetsOnlyTheOperatorIn();
     }
 }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A cluster at the fake EC2.
+/// A cluster at the fake EC2, with a worker that has joined by its user data and whose account is not root.
 @Tag("full")
 class Ec2IT extends CloudClusterContract {
     @Override
@@ -16,13 +16,18 @@ class Ec2IT extends CloudClusterContract {
         provider: aws
         machines:
           - {name: manager1, role: manager}
-          - {name: "worker[1:2]"}
+          - {name: worker1}
         """;
     }
 
     @Override
+    List<String> joiners() {
+        return List.of("joiner1");
+    }
+
+    @Override
     List<String> nodes() {
-        return List.of("manager1", "worker1", "worker2");
+        return List.of("joiner1", "manager1", "worker1");
     }
 
     @Test
@@ -51,5 +56,27 @@ class Ec2IT extends CloudClusterContract {
         ok("start", "-y", "manager1");
         assertThat(address("manager1")).isNotEqualTo(first);
         meshIsWhole();
+    }
+
+    @Test
+    @Order(10)
+    void aNodeThatJoinedByItselfAnswersWithoutACertificate() {
+        answersTheOperator("joiner1");
+        assertThat(operator.folder().resolve(".belt/sky/certs/server/joiner1.pem")).doesNotExist();
+    }
+
+    @Test
+    @Order(15)
+    void theMonitorWorksBehindTheFirewall() throws Exception {
+        theMonitorReadsEveryNodeAndLetsOnlyTheOperatorIn();
+    }
+
+    /// The service takes connections at another port.
+    @Test
+    @Order(10)
+    void aUdpPortWithoutAListenerIsExplained() {
+        Operator.Result way = belt("net", "explain", "9001/udp");
+        assertThat(way.code()).as(way.out() + way.err()).isEqualTo(1);
+        assertThat(way.out()).containsPattern("nothing listens on \\S+:9001/udp");
     }
 }

@@ -109,15 +109,15 @@ class SelfJoinIT {
         assertThat(ok("ssh", "m1", "--", fetch)).startsWith(file);
     }
 
-    /// Only the operator can sign the API's certificate: the machine has none at first, and receives one.
+    /// Only the operator can sign the API's certificate: until the machine has one, its API is reached through SSH.
     private void ownDockerApi() throws Exception {
         String[] version = {
             "docker", "--host", "w2", "version", "--format", "{{.Server.Platform.Name}}"
         };
-        Operator.Result without = operator.belt(version);
-        assertThat(without.code()).isNotZero();
-        assertThat(without.err()).contains("belt machine provision w2");
+        assertThat(ok(version)).startsWith("belt ");
+        assertThat(operator.belt("env", "w2").err()).contains("belt machine provision w2");
         ok("machine", "provision", "w2");
+        assertThat(operator.belt("env", "w2").err()).doesNotContain("provision");
         assertThat(ok(version)).startsWith("belt ");
     }
 
