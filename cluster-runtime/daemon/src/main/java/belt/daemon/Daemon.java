@@ -8,6 +8,7 @@ import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
 import belt.daemon.membership.ManagerRole;
 import belt.daemon.membership.TicketedJoin;
+import belt.http.server.ApiHandler;
 import belt.http.server.ApiServer;
 import belt.http.server.Listener;
 import belt.pki.ApiClientCheck;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +56,12 @@ public final class Daemon implements AutoCloseable {
     /// Starts a daemon.
     ///
     /// @param fatal is told when the node cannot go on
-    public Daemon(DaemonConfig config, NodeHost.Opener host, Consumer<BeltException> fatal)
+    /// @param front what receives the requests in place of the API, given the API
+    public Daemon(
+            DaemonConfig config,
+            NodeHost.Opener host,
+            Consumer<BeltException> fatal,
+            UnaryOperator<ApiHandler> front)
             throws InterruptedException {
         this.config = config;
         prepareFolders();
@@ -71,6 +78,7 @@ public final class Daemon implements AutoCloseable {
                 new DaemonApi(addresses, identity, runtime, node, clock)
                         .start(
                                 listeners(),
+                                front,
                                 work ->
                                         background.add(
                                                 Thread.ofVirtual()
@@ -97,7 +105,8 @@ public final class Daemon implements AutoCloseable {
                 new Daemon(
                         config,
                         (addresses, identity) -> new LocalRuntime(addresses, identity, true),
-                        why -> fail(why, ended));
+                        why -> fail(why, ended),
+                        UnaryOperator.identity());
         Runtime.getRuntime()
                 .addShutdownHook(
                         Thread.ofPlatform()

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
 
 /// Connects the HTTP API with the parts of a daemon.
 record DaemonApi(
@@ -31,9 +32,12 @@ record DaemonApi(
         InstantSource clock) {
     private static final Duration HEAD_TIME = Duration.ofSeconds(20);
 
+    /// @param front what receives the requests in place of the API, given the API
     /// @param background runs work that goes on until it is interrupted
-    ApiServer start(List<Listener> listeners, Executor background) {
-        return ApiServer.start(listeners, "Docker/28.5.2", HEAD_TIME, handler(background));
+    ApiServer start(
+            List<Listener> listeners, UnaryOperator<ApiHandler> front, Executor background) {
+        return ApiServer.start(
+                listeners, "Docker/28.5.2", HEAD_TIME, front.apply(handler(background)));
     }
 
     private ApiHandler handler(Executor background) {

@@ -114,7 +114,7 @@ final class Training {
             var listeners = List.<Listener>of(new Listener.Unix(config.apiSocket(), "belt"));
             try (var _ =
                             new DaemonApi(addresses, identity, runtime, node, Clock.systemUTC())
-                                    .start(listeners, _ -> {});
+                                    .start(listeners, handler -> handler, _ -> {});
                     var nodes = new TrainingNodes(config.clusterPort(), cluster.workerToken())) {
                 for (int round = 0; round < ROUNDS; round++) {
                     nodes.join(NODES_PER_ROUND);

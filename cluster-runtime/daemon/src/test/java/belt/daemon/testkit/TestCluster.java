@@ -10,6 +10,7 @@ import belt.core.Secret;
 import belt.core.testkit.Ports;
 import belt.daemon.api.DaemonControl;
 import belt.daemon.config.Timers;
+import belt.http.server.ApiHandler;
 import belt.http.swarm.ClusterControl;
 import belt.pki.OperatorCa;
 import belt.raft.RaftSettings;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +78,7 @@ public final class TestCluster implements AutoCloseable {
         private Timers timers = TIMERS;
         private @Nullable Path operatorFolder;
         private Consumer<FakeMachine> machines = _ -> {};
+        private UnaryOperator<ApiHandler> apis = UnaryOperator.identity();
 
         private Builder() {}
 
@@ -139,6 +142,12 @@ public final class TestCluster implements AutoCloseable {
             return this;
         }
 
+        /// Puts something in front of the API of each node, to count, hold or drop requests.
+        public Builder apis(UnaryOperator<ApiHandler> front) {
+            apis = front;
+            return this;
+        }
+
         /// Returns once all nodes are ready and all managers vote.
         public TestCluster start() {
             var cluster = new TestCluster(this);
@@ -177,7 +186,8 @@ public final class TestCluster implements AutoCloseable {
                         settings.heartbeat,
                         new ApiCertificates(
                                 operator == null ? folder : operator, folder.resolve("client")),
-                        new FakeTasks());
+                        new FakeTasks(),
+                        settings.apis);
     }
 
     public static Builder builder() {

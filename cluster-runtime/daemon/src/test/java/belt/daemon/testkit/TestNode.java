@@ -8,6 +8,7 @@ import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.Timers;
 import belt.daemon.membership.ClusterNode;
 import belt.daemon.membership.ManagerRole;
+import belt.http.server.ApiHandler;
 import belt.http.swarm.LocalNode;
 import belt.model.Availability;
 import belt.model.ClusterSpec;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// One machine of a {@link TestCluster} and its beltd. Its folders and its tasks outlive a stop. Its own lock serialises
@@ -39,7 +41,8 @@ public final class TestNode {
             Timers timers,
             Duration heartbeat,
             ApiCertificates certificates,
-            FakeTasks tasks) {}
+            FakeTasks tasks,
+            UnaryOperator<ApiHandler> apis) {}
 
     private final String name;
     private final String address;
@@ -196,7 +199,7 @@ public final class TestNode {
             Path logs = Files.createDirectories(config.builtIn().logDir());
             log(logs.resolve("beltd.log"), "beltd started");
             log(logs.resolve("dockerd.log"), "engine runs");
-            daemon = new Daemon(config, machine::open, failures::add);
+            daemon = new Daemon(config, machine::open, failures::add, shared.apis());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
