@@ -53,6 +53,15 @@ public record OperationRecorder(ClusterContext clusterContext, String command, R
         }
     }
 
+    /// In place of {@link #run} if there is no work: an earlier run may have done all of it, and ended before it could say so.
+    public void nothingLeft() throws InterruptedException {
+        try (Apis apis = Apis.of(clusterContext.invocation().silent(), clusterContext.cluster())) {
+            new OperationRecords(apis).finish(command, now());
+        } catch (BeltException e) {
+            say("no record in the cluster was ended: " + e.getMessage());
+        }
+    }
+
     private static void awaitLastWord(Report report, Thread reporter) {
         try {
             reporter.join(report.begun ? LAST_WORD : FIRST_WORD);

@@ -44,6 +44,15 @@ public record OperationRecords(Apis apis) {
         return begun.get();
     }
 
+    /// Ends the interrupted records of a command that has nothing left to do.
+    void finish(String command, Instant now) throws InterruptedException {
+        for (ClusterOperation each : of(apis.manager().client().cluster().object("Spec"))) {
+            if (each.command().equals(command) && each.at(now).state() == State.INTERRUPTED) {
+                write(each.with(State.DONE, now, "nothing was left to do"));
+            }
+        }
+    }
+
     /// Writes a record again.
     ///
     /// @return whether somebody wants the operation to end

@@ -148,6 +148,7 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
             changed.put(ManagerUpgradePlan.LABEL, command);
         } else {
             changed.remove(ManagerUpgradePlan.LABEL);
+            changed.remove(RecoveryWaiter.RESTARTING); // an interrupted run may have left it
         }
         return changed;
     }
@@ -198,6 +199,7 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
     private void awaitReachable(Apis apis, Step step) throws InterruptedException {
         Deadline deadline = Deadline.in(clusterContext.invocation().limits().timeout());
         while (!isReachable(apis, step.node().id())) {
+            clusterContext.invocation().interrupts().check();
             if (!deadline.pause(INTERVAL)) {
                 throw new BeltException.StillRunning(
                                 OperateProblem.NOT_READY,

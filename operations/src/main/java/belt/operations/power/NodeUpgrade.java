@@ -7,6 +7,7 @@ import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.machine.MachineOperations;
 import belt.operations.power.NodeUpgradePlan.Scope;
 import belt.operations.power.NodeUpgradePlan.Step;
 import belt.operations.ssh.ClusterSsh;
@@ -62,6 +63,12 @@ public record NodeUpgrade(
             List<Step> steps, List<NodeSummary> moving, Map<String, BeltException> failed)
             throws InterruptedException {
         var stage = new StageProgress(progress);
+        List<Machine> stopped =
+                steps.stream().filter(Step::leftStopped).map(Step::machine).toList();
+        if (!stopped.isEmpty()) {
+            stopped.forEach(machine -> progress.state(machine.name(), "starting"));
+            ResizeRun.keep(new MachineOperations(clusterContext, stage).start(stopped), failed);
+        }
         Set<String> reboots = upgradePackages(steps, failed);
         List<Machine> rebooting = machines(steps, reboots);
         if (!rebooting.isEmpty()) {
@@ -83,7 +90,8 @@ public record NodeUpgrade(
     private Set<String> upgradePackages(List<Step> steps, Map<String, BeltException> failed)
             throws InterruptedException {
         var reboots = new HashSet<String>();
-        List<Step> upgraded = steps.stream().filter(Step::interrupts).toList();
+        List<Step> upgraded =
+                steps.stream().filter(step -> step.interrupts() && !step.leftStopped()).toList();
         if (!scope.packages()) {
             upgraded.stream()
                     .filter(Step::reboot)
@@ -120,6 +128,12 @@ public record NodeUpgrade(
             if (scope.engine() && !step.newer().engine().isEmpty()) {
                 progress.state(name, "upgrading its engine");
                 PackageUpgrades.upgradeEngine(session);
+            } else if (scope.engine()
+                    && step.interrupted()
+                    && !step.node().engineVersion().isEmpty()) {
+                // the earlier run may have ended between the installation and the restart
+                progress.state(name, "restarting its engine");
+                PackageUpgrades.restartEngine(session);
             }
             if (scope.system() && step.newer().packages() > 0) {
                 progress.state(name, "upgrading its packages");
@@ -139,14 +153,23 @@ public record NodeUpgrade(
         try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
             var ready = new ArrayList<NodeSummary>();
             for (NodeSummary node : moved) {
-                if (!failed.containsKey(node.hostname())
-                        || apis.manager().client().requireNode(node.id()).ready()) {
+                if (!failed.containsKey(node.hostname()) || isBack(apis, node)) {
                     ready.add(node);
                 }
             }
             new Evacuation(clusterContext, apis).end(ready);
             sayDrained(moved.stream().filter(node -> !ready.contains(node)).toList());
         }
+    }
+
+    /// The leader calls a restarting node ready for two minutes, so its own API is asked too.
+    private boolean isBack(Apis apis, NodeSummary node) throws InterruptedException {
+        List<Machine> machine =
+                clusterContext.cluster().inventory().machines().stream()
+                        .filter(each -> each.name().equals(node.hostname()))
+                        .toList();
+        return apis.manager().client().requireNode(node.id()).ready()
+                && !apis.answering(machine).isEmpty();
     }
 
     /// Nodes get no tasks until somebody goes on with them.

@@ -8,6 +8,7 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.power.PackageUpgrades.Newer;
 import belt.operations.ssh.ClusterSsh;
 import belt.provider.Machine;
+import belt.provider.MachineState;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Which nodes are upgraded, and what of them. Nothing is changed yet.
 ///
@@ -51,13 +53,23 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             return Evacuation.isMarked(node);
         }
 
+        /// Whether an earlier upgrade ended between the two halves of its reboot.
+        boolean leftStopped() {
+            return isLeftStopped(machine, node);
+        }
+
+        /// Whether an earlier upgrade did not see its beltd come back.
+        private boolean restarting() {
+            return node.spec().textMap("Labels").containsKey(RecoveryWaiter.RESTARTING);
+        }
+
         private boolean isNeeded() {
-            return !update.isEmpty() || interrupts();
+            return !update.isEmpty() || interrupts() || restarting();
         }
 
         private String line() {
             var parts = new ArrayList<String>();
-            if (interrupted()) {
+            if (interrupted() || restarting()) {
                 parts.add("finish an interrupted upgrade");
             }
             if (!update.isEmpty()) {
@@ -88,8 +100,12 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
         var byName = new HashMap<String, NodeSummary>();
         nodes.forEach(each -> byName.merge(each.hostname(), each, (a, b) -> a.ready() ? a : b));
         Map<String, String> updates = PendingUpdates.of(clusterContext, machines);
+        List<Machine> asked =
+                machines.stream()
+                        .filter(each -> !isLeftStopped(each, byName.get(each.name())))
+                        .toList();
         Map<String, Newer> newer =
-                scope.packages() ? newer(clusterContext, machines, scope) : Map.of();
+                scope.packages() ? newer(clusterContext, asked, scope) : Map.of();
         var steps = new ArrayList<Step>();
         var current = new ArrayList<String>();
         for (Machine machine : machines) {
@@ -114,6 +130,10 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             }
         }
         return new NodeUpgradePlan(List.copyOf(steps), List.copyOf(current));
+    }
+
+    private static boolean isLeftStopped(Machine machine, @Nullable NodeSummary node) {
+        return machine.state() == MachineState.STOPPED && node != null && Evacuation.isMarked(node);
     }
 
     /// @throws BeltException if a machine cannot be asked: it could not be upgraded either

@@ -152,8 +152,13 @@ public final class PackageUpgrades {
             return false;
         }
         requireOk(session, result, "the engine was not upgraded");
-        session.require("restart docker", RemoteCommand.of(RESTART).root());
+        restartEngine(session);
         return true;
+    }
+
+    /// Lets the installed engine take the place of the one that runs.
+    static void restartEngine(SshSession session) throws InterruptedException {
+        session.require("restart docker", RemoteCommand.of(RESTART).root());
     }
 
     /// Upgrades every package. Nothing is removed, and changed configuration files stay.

@@ -32,7 +32,7 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean 
     private static final Duration LOOK = Duration.ofSeconds(1);
 
     /// The node label that makes the leader wait longer for heartbeats.
-    private static final String RESTARTING = "belt.restarting";
+    static final String RESTARTING = "belt.restarting";
 
     /// Provisions machines again, so that their daemons receive what the provider changed (addresses).
     ///

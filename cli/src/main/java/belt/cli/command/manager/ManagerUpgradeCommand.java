@@ -69,14 +69,14 @@ final class ManagerUpgradeCommand implements Command {
         }
         plan.requireQuorum();
         plan.lines().forEach(call.out()::applied);
+        String again = call.again(options(call));
         if (plan.steps().isEmpty()) {
-            call.out().nothingToDo();
+            LongChange.nothingToDo(call, clusterContext, again);
             return Exit.DONE;
         }
         HostRequirements.of(clusterContext.provider())
                 .requireNoBlocker(call.invocation(), clusterContext.provider());
         confirm(call, clusterContext, plan);
-        String again = call.again(options(call));
         LongChange.run(
                 call,
                 clusterContext,

@@ -8,8 +8,10 @@ import belt.cli.output.Result;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.NameRanges;
+import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.operation.OperationRecorder;
 import belt.operations.power.Evacuation;
 import java.util.List;
 
@@ -41,7 +43,8 @@ final class NodeDrain implements Command {
             List<String> names = nodes.stream().map(NodeSummary::hostname).toList();
             call.out().say("waiting until the tasks of " + NameRanges.of(names) + " run elsewhere");
             try (var _ = call.interrupts().during(call.again())) {
-                new Evacuation(clusterContext, apis).drain(nodes);
+                new OperationRecorder(clusterContext, call.again(), call.interrupts()::cancelled)
+                        .run(Progress.NONE, _ -> new Evacuation(clusterContext, apis).drain(nodes));
             } catch (BeltException.Refused e) {
                 throw e.withDetail(
                         "the nodes have their availability back; tasks that have moved stay where they are. To drain all the same:"

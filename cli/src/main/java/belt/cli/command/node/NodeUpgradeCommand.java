@@ -93,7 +93,7 @@ final class NodeUpgradeCommand implements Command {
         }
         plan.lines().forEach(call.out()::applied);
         if (plan.steps().isEmpty()) {
-            call.out().nothingToDo();
+            LongChange.nothingToDo(call, clusterContext, again(call));
             return Exit.DONE;
         }
         HostRequirements.of(clusterContext.provider())

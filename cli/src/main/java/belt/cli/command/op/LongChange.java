@@ -26,6 +26,13 @@ public final class LongChange {
         runUnrecorded(call, clusterContext, again, name, progress -> recorder.run(progress, work));
     }
 
+    /// Says that there is nothing to do, also to those who see the same command as interrupted.
+    public static void nothingToDo(Call call, ClusterContext clusterContext, String again)
+            throws InterruptedException {
+        new OperationRecorder(clusterContext, again, call.interrupts()::cancelled).nothingLeft();
+        call.out().nothingToDo();
+    }
+
     /// Runs a change after which the cluster has no quorum: it could record the beginning, but not the end.
     public static void runUnrecorded(
             Call call,

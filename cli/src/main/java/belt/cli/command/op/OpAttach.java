@@ -13,6 +13,7 @@ import belt.core.Deadline;
 import belt.core.ShellWords;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
+import belt.operations.invocation.Risk;
 import belt.operations.join.CaRotation;
 import belt.operations.operation.ClusterOperation;
 import belt.operations.operation.ClusterOperation.State;
@@ -163,6 +164,11 @@ record OpAttach(CommandRunner runner) implements Command {
         call.find(Globals.CONTEXT)
                 .ifPresent(
                         name -> command.addAll(List.of(Globals.CONTEXT.names().getFirst(), name)));
+        String risks =
+                String.join(",", call.get(Globals.ACCEPT_RISK).stream().map(Risk::word).toList());
+        if (!risks.isEmpty()) {
+            command.addAll(List.of(Globals.ACCEPT_RISK.longName(), risks));
+        }
         var env = new HashMap<>(call.io().env());
         env.put(Globals.YES.variable(), "true"); // asked above
         env.put(Globals.OUTPUT.variable(), call.get(Globals.OUTPUT));
