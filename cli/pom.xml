@@ -32,9 +32,18 @@
     <dependency><groupId>belt</groupId><artifactId>belt-provider-aws</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provider-digitalocean</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>belt</groupId><artifactId>belt-http</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>belt</groupId><artifactId>belt-control</artifactId><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provision</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <!-- a real cluster in the tests' process; it logs through belt's provider -->
+    <dependency>
+      <groupId>belt</groupId><artifactId>beltd</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>belt</groupId><artifactId>beltd</artifactId><type>test-jar</type><scope>test</scope>
+      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-sftp</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -3,6 +3,7 @@ package belt.cli;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -195,6 +196,10 @@ class ArchitectureTest extends ArchitectureContract {
                 .and(not(simpleName("Main")))
                 .and(not(simpleName("PassOn"))) // a program of its own, for machines
                 .and(not(resideInAPackage("belt.cli.log..")))
+                .and(
+                        not(
+                                resideInAnyPackage(
+                                        "belt.daemon..", "belt.agent.."))) // here for tests only
                 .should()
                 .callMethod(System.class, "getenv")
                 .orShould()

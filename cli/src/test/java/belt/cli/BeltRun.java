@@ -2,6 +2,7 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.cli.command.Tree;
 import belt.cli.term.Io;
 import belt.cli.term.Terminals;
 import java.io.ByteArrayInputStream;
@@ -22,7 +23,9 @@ final class BeltRun {
     String out = "";
     String err = "";
     InstantSource clock = InstantSource.system();
+    Tree tree = Belt.tree();
     private final Path folder;
+    private volatile ByteArrayOutputStream stderr = new ByteArrayOutputStream();
 
     BeltRun(Path folder) {
         this.folder = folder;
@@ -41,12 +44,17 @@ final class BeltRun {
                 .println(heading + "\n" + out + err);
     }
 
+    /// What a command that runs on another thread has said.
+    String errSoFar() {
+        return stderr.toString(StandardCharsets.UTF_8);
+    }
+
     /// Runs a command.
     ///
     /// @return its exit code
     int run(String... words) {
         var stdout = new ByteArrayOutputStream();
-        var stderr = new ByteArrayOutputStream();
+        stderr = new ByteArrayOutputStream();
         int was =
                 Belt.run(
                         List.of(words),
@@ -60,7 +68,7 @@ final class BeltRun {
                                 folder,
                                 clock,
                                 () -> 0),
-                        Belt.tree());
+                        tree);
         out = stdout.toString(StandardCharsets.UTF_8);
         err = stderr.toString(StandardCharsets.UTF_8);
         return was;

@@ -270,39 +270,6 @@ class NodeCommandsTest {
     }
 
     @Test
-    void theTokenOfARoleIsPrinted() {
-        run.belt(0, "swarm", "join-token", "-q", "manager");
-        assertThat(run.out).isEqualTo("m\n");
-        run.belt(0, "swarm", "join-token", "worker");
-        assertThat(run.out).contains("    docker swarm join --token w 127.99.0.1:2377\n");
-        run.belt(2, "swarm", "join-token", "leader");
-    }
-
-    @Test
-    void aRotatedCaIsPrinted() {
-        run.belt(0, "swarm", "ca");
-        assertThat(run.out).isEqualTo("ROOT\n");
-        world.api().takeChanges();
-        run.belt(0, "swarm", "ca", "--rotate");
-        assertThat(world.api().takeChanges()).containsExactly("POST /swarm/update");
-        assertThat(run.out).isEqualTo("ROOT\n");
-        run.belt(0, "swarm", "ca", "--rotate", "--detach");
-        assertThat(run.out).isEmpty();
-    }
-
-    @Test
-    void aRotationThatWaitsNamesTheNodeThatIsDown() {
-        world.api().loseNode2("heartbeat failure");
-        world.api().replaceRoot("NEXT");
-        run.belt(8, "swarm", "ca", "--rotate", "--timeout", "300ms");
-        assertThat(run.err)
-                .contains(
-                        "the rotation of the CA waits for node1, node2",
-                        "belt node rm",
-                        "belt doctor node2");
-    }
-
-    @Test
     void anOptionWithoutEffectSaysSo() {
         run.belt(0, "ls", "--canary", "1");
         assertThat(run.err).contains("--canary has no effect on belt ls");

@@ -3,7 +3,6 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.fake.ServedCluster;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -12,20 +11,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Operators of a cluster in memory, each with the folder that it was given.
+/// Operators of a real cluster, each with the folder that it was given.
 class OperatorCommandsTest {
     @TempDir private Path folder;
     private BeltRun owner;
     private ServedCluster served;
 
     @BeforeEach
-    void begin() throws IOException {
-        owner = new BeltRun(folder);
-        owner.belt(0, "cluster", "new", "--driver", "fake", "demo");
-        owner.belt(0, "use", "demo");
-        owner.belt(0, "create", "512mb", "node1", "--bare");
-        served = ServedCluster.start(folder.resolve(".belt/demo"));
-        owner.env.put("BELT_API_PORT", Integer.toString(served.port()));
+    void begin() {
+        ServedWorld world = ServedWorld.in(folder, 1);
+        owner = world.run();
+        served = world.served();
     }
 
     @AfterEach
@@ -53,7 +49,7 @@ class OperatorCommandsTest {
         ada.belt(4, "service", "rm", "web");
         assertThat(ada.err)
                 .contains("operator ada has the role read, this request needs the role deploy");
-        ci.belt(4, "node", "update", "--availability", "drain", "node2");
+        ci.belt(4, "node", "update", "--availability", "drain", "node1");
         assertThat(ci.err).contains("needs the role admin");
         ci.belt(4, "operator", "ls");
         ada.belt(4, "swarm", "join-token", "worker");

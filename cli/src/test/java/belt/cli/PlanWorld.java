@@ -1,6 +1,6 @@
 package belt.cli;
 
-import belt.cli.fake.FakeApi;
+import belt.cli.fake.CannedApi;
 import belt.operations.cluster.ClusterKeys;
 import belt.operations.state.Workspace;
 import belt.provider.digitalocean.testkit.FakeDigitalOcean;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import javax.net.ssl.SSLContext;
 
 /// A folder with all that commands can change: clusters at two providers, a stopped machine, one that no inventory
-/// knows, an interrupted create, an account, files to apply, folders of other programs, and nodes with an API.
+/// knows, an interrupted create, an account, files to apply, folders of other programs, and nodes with canned answers.
 final class PlanWorld implements AutoCloseable {
     private static final String LIMITS = "home/.local/state/belt/accounts";
 
@@ -51,7 +51,7 @@ final class PlanWorld implements AutoCloseable {
     private final FakeDigitalOcean ocean;
     private final List<SSLContext> tls;
     private final Map<String, String> env;
-    private FakeApi api;
+    private CannedApi api;
     private BeltRun run;
 
     private PlanWorld(
@@ -136,14 +136,14 @@ final class PlanWorld implements AutoCloseable {
         run.env.put("BELT_BACKUP_PASSPHRASE", "env:PHRASE");
         run.env.put("PHRASE", "correct horse");
         Files.copy(BACKUP, folder.resolve("saved.backup"));
-        var world = new PlanWorld(folder, ocean, FakeApi.certify(keys.operatorCa()), run.env);
+        var world = new PlanWorld(folder, ocean, CannedApi.certify(keys.operatorCa()), run.env);
         world.run.belt(0, "node", "ls"); // creates the operator's certificate
         copy(folder, Files.createDirectory(world.kept));
         return world;
     }
 
     private void serve() throws IOException {
-        api = FakeApi.start(tls);
+        api = CannedApi.start(tls);
         run = new BeltRun(folder);
         run.env.putAll(env);
         run.env.put("BELT_API_PORT", Integer.toString(api.port()));
@@ -197,7 +197,7 @@ final class PlanWorld implements AutoCloseable {
         Files.writeString(file, text);
     }
 
-    FakeApi api() {
+    CannedApi api() {
         return api;
     }
 

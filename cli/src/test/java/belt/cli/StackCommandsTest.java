@@ -2,26 +2,31 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.client.ClusterClient;
+import belt.client.NetworkSummary;
+import belt.client.ServiceSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The requests of stack commands to a cluster, their order, and the output.
+/// What stack commands do to a real cluster, in which order, and their output.
 class StackCommandsTest {
     @TempDir private Path folder;
-    private PlanWorld world;
+    private ServedWorld world;
     private BeltRun run;
+    private ClusterClient api;
 
     @BeforeEach
-    void begin() throws IOException, GeneralSecurityException {
-        world = PlanWorld.in(Files.createDirectory(folder.resolve("world")));
+    void begin() throws IOException {
+        world = ServedWorld.in(folder, 1);
         run = world.run();
-        world.takeChanges();
+        api = world.served().nodes().api();
+        Files.writeString(folder.resolve("shop.yaml"), "services: {api: {image: hello}}\n");
     }
 
     @AfterEach
@@ -29,47 +34,56 @@ class StackCommandsTest {
         world.close();
     }
 
-    @Test
-    void aStackIsMadeFromItsNetworksUp() {
-        run.belt(0, "stack", "deploy", "-d", "-c", "shop.yaml", "shop");
-        assertThat(world.takeChanges())
-                .containsExactly("POST /networks/create", "POST /services/create");
-        assertThat(run.err)
-                .contains(
-                        "+ network shop_default  overlay", "+ service shop_api  hello, 1 replica");
-        run.belt(0, "stack", "deploy", "-d", "-c", "shop.yaml", "-o", "json", "shop");
-        assertThat(run.out).contains("\"action\": \"create\"", "\"name\": \"shop_api\"");
+    /// The changes that the cluster has made, in their order.
+    private List<String> history() {
+        run.belt(0, "history", "-o", "template={{action}} {{object.name}}");
+        return run.out.lines().toList();
     }
 
     @Test
-    void whatTheClusterRefusesLeavesNothingBehind() {
-        world.api().refuse("/services/create", "no such driver");
-        run.belt(2, "stack", "deploy", "-c", "shop.yaml", "shop");
+    void aStackIsMadeFromItsNetworksUp() {
+        run.belt(0, "stack", "deploy", "-d", "-c", "shop.yaml", "shop");
         assertThat(run.err)
-                .contains("no such driver", "what this run had made was taken away again");
-        assertThat(world.takeChanges())
-                .containsExactly(
-                        "POST /networks/create", "POST /services/create", "DELETE /networks/n2");
+                .contains(
+                        "+ network shop_default  overlay", "+ service shop_api  hello, 1 replica");
+        assertThat(history()).containsExactly("create shop_default", "create shop_api");
+        world.served().nodes().awaitRunning("shop_api", 1);
+        run.belt(0, "stack", "deploy", "-d", "-c", "shop.yaml", "-o", "json", "mall");
+        assertThat(run.out).contains("\"action\": \"create\"", "\"name\": \"mall_api\"");
+    }
+
+    @Test
+    void whatTheClusterRefusesLeavesNothingBehind() throws IOException {
+        Files.writeString(
+                folder.resolve("shop.yaml"),
+                "services: {api: {image: hello, deploy: {resources: {limits: {memory: 1k}}}}}\n");
+        run.belt(2, "stack", "deploy", "-c", "shop.yaml", "shop");
+        assertThat(run.err).contains("rpc error", "what this run had made was taken away again");
+        assertThat(history()).containsExactly("create shop_default", "remove shop_default");
+        assertThat(api.services()).isEmpty();
+        assertThat(api.networks()).extracting(NetworkSummary::name).doesNotContain("shop_default");
     }
 
     @Test
     void stacksAreFoundByTheirLabel() {
+        String label = "com.docker.stack.namespace=";
+        run.belt(0, "service", "create", "-d", "--name", "web", "--label", label + "old", "hello");
+        run.belt(0, "service", "create", "-d", "--name", "db", "--label", label + "new", "hello");
         run.belt(0, "stack", "ls", "-q");
-        assertThat(run.out).isEqualTo("monitor\nold\n");
+        assertThat(run.out).isEqualTo("new\nold\n");
         run.belt(0, "stack", "services", "old", "--format", "{{.Name}} {{.Replicas}}");
         assertThat(run.out).startsWith("web ");
         run.belt(5, "stack", "ps", "olt");
         assertThat(run.err).contains("nothing is in a stack olt", "old");
         run.belt(0, "stack", "rm", "old");
-        assertThat(world.takeChanges()).containsExactly("DELETE /services/s1");
+        assertThat(api.services()).extracting(ServiceSummary::name).containsExactly("db");
     }
 
     @Test
     void withoutAFileTheUsualNamesAreRead() throws IOException {
         run.belt(2, "stack", "config");
         assertThat(run.err).contains("no compose file is here", "compose.yaml");
-        Path home = folder.resolve("world");
-        Files.move(home.resolve("shop.yaml"), home.resolve("docker-compose.yml"));
+        Files.move(folder.resolve("shop.yaml"), folder.resolve("docker-compose.yml"));
         run.belt(0, "stack", "config");
         assertThat(run.out).isEqualTo("services:\n  api:\n    image: hello\n");
     }

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 /// @later 60             moves the clock on by so many seconds
 /// @in y                 what is typed at the next command
 /// @file PATH            the following lines that begin with | become a file
-/// @serve NAME           the first machine of this cluster answers as beltd does; from here on the clock is the real one
+/// @serve NAME [NODES]   the first machine of this cluster leads a real one, of one node unless given; from here on the
+///                       clock is the real one, and a command begins once the cluster has done what the others asked
 /// $ belt expand 'node[1:2]'
 /// > node1               a line on stdout; [..] stands for anything in a line
 /// > node2
@@ -134,7 +135,11 @@ final class Transcript {
                                     clock.instant().plusSeconds(Long.parseLong(words[1])));
             case "@serve" -> {
                 clock = InstantSource.system(); // by which TLS judges certificates
-                served = ServedCluster.start(directory.resolve(".belt").resolve(words[1]));
+                String[] what = words[1].split(" ", 2);
+                served =
+                        ServedCluster.start(
+                                directory.resolve(".belt").resolve(what[0]),
+                                what.length == 1 ? 1 : Integer.parseInt(what[1]));
                 env.put("BELT_API_PORT", Integer.toString(served.port()));
             }
             case "@in" -> typed += words[1] + "\n";
@@ -145,6 +150,9 @@ final class Transcript {
     private void check(int number, String line, List<String> expected) {
         List<String> words = ShellSplit.words(line);
         assertThat(words.getFirst()).as("%s:%d", script, number).isEqualTo("belt");
+        if (served != null) {
+            served.awaitRest();
+        }
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
         int exit = Belt.run(words.subList(1, words.size()), io(out, err), tree);

@@ -45,33 +45,6 @@ class UnfinishedWorkTest {
     }
 
     @Test
-    void aReplacementGoesOnAfterTheOldNodeHasLeft() {
-        world.api().label("node2", "belt.replaces", "node3");
-        run.belt(0, "node", "replace", "node3", "node2", "--plan");
-        assertThat(run.out).isEqualTo("= node node2  has the place of node3\n");
-        run.belt(0, "node", "replace", "node3", "node2");
-        assertThat(changes()).containsExactly("POST /swarm/leave", "POST /nodes/n2/update");
-        assertThat(run.err).contains("next: belt rm node3").doesNotContain("belt up");
-    }
-
-    @Test
-    void aReplacementThatIsOverChangesNothing() {
-        world.api().label("node2", "belt.replaced", "node0,node3");
-        run.belt(0, "node", "replace", "node3", "node2");
-        assertThat(changes()).isEmpty();
-        run.belt(5, "node", "replace", "nod3", "node2");
-        assertThat(run.err).contains("belt node ls");
-    }
-
-    @Test
-    void aReplacementGoesOnWithANodeThatHasOnlyJoined() {
-        run.belt(6, "node", "replace", "node1", "node2", "--plan");
-        world.api().label("node1", "belt.replaced-by", "node2");
-        run.belt(0, "node", "replace", "node1", "node2", "--plan");
-        assertThat(run.out).contains("+ node node2  joins as a manager");
-    }
-
-    @Test
     void aFileThatNamesAReplacedNodeIsToBeChanged() throws IOException {
         world.api().label("node2", "belt.replaced", "node3");
         run.belt(0, "up", "app.yaml", "--plan");
@@ -89,24 +62,6 @@ class UnfinishedWorkTest {
     }
 
     @Test
-    void aManagerThatStaysAWorkerIsNamed() {
-        world.api().label("node2", "belt.upgrading", "true");
-        world.api().loseNode2("off");
-        assertThat(run.run("manager", "upgrade", "-y", "--timeout", "1s", "node2")).isNotZero();
-        assertThat(run.err)
-                .contains(
-                        "node2 is a worker for now: belt manager upgrade node2 makes it a manager again");
-    }
-
-    @Test
-    void theHintAfterAnInterruptedUpgradeIsItsWholeCommand() {
-        String command = "belt manager upgrade --size 2gb 'node[1:3]'";
-        world.api().label("node2", "belt.upgrading", command);
-        run.belt(0, "node", "ls");
-        assertThat(run.err).contains("if none runs: " + command);
-    }
-
-    @Test
     void aCreateThatFailsAgainStaysOpen() throws IOException {
         Path bundles = Files.createDirectory(folder.resolve("world/bundle"));
         Files.writeString(bundles.resolve("beltd-0.2.0-linux-amd64.tar.gz"), "never sent");
@@ -119,16 +74,6 @@ class UnfinishedWorkTest {
         run.belt(0, "create", "-y", "--bare", "512mb", "deaf");
         run.belt(0, "resume", "--plan");
         assertThat(run.out).doesNotContain("deaf");
-    }
-
-    @Test
-    void aServiceThatCanRunNowhereElseIsNotStopped() {
-        world.api().pinWeb("node1");
-        run.belt(6, "node", "replace", "-y", "node1", "node3");
-        assertThat(run.err).contains("service web can run on no other node", "--constraint-rm");
-        run.belt(10, "node", "upgrade", "-y", "--reboot", "node1");
-        assertThat(run.err).contains("belt node update --availability drain node1");
-        assertThat(changes()).isEmpty();
     }
 
     @Test
@@ -187,25 +132,6 @@ class UnfinishedWorkTest {
                     "ssh-user=" + user);
             assertThat(run.err).contains("s1 (" + user + "@127.0.0.1:1) does not answer");
         }
-    }
-
-    @Test
-    void aManagerOutOfReachIsNotDemoted() {
-        world.api().threeManagers();
-        run.belt(7, "manager", "upgrade", "-y", "--timeout", "1s", "node2");
-        assertThat(run.err)
-                .contains("node2 (root@127.99.0.2:22) does not answer")
-                .doesNotContain("worker for now");
-        assertThat(changes()).isEmpty();
-    }
-
-    @Test
-    void aNodeThatStaysDrainedIsNamed() {
-        world.api().endTasks();
-        world.api().loseNode2("off");
-        assertThat(run.run("node", "upgrade", "-y", "--reboot", "--timeout", "1s", "node2"))
-                .isNotZero();
-        assertThat(run.err).contains("node2 is drained for now: the same command goes on");
     }
 
     @Test

@@ -10,6 +10,7 @@ import belt.provider.Batch;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
 import belt.provider.Machine;
+import belt.provider.MachineBuilder;
 import belt.provider.MachineProvider;
 import belt.provider.MachineSize;
 import belt.provider.MachineState;
@@ -35,6 +36,9 @@ import java.util.function.Consumer;
 
 /// The machines of one cluster of the provider `fake`.
 final class FakeProvider implements MachineProvider {
+    private static final int STATE = 0;
+    private static final int SIZE = 2;
+
     private final FakeType type;
     private final ProviderContext context;
 
@@ -134,12 +138,17 @@ final class FakeProvider implements MachineProvider {
 
     @Override
     public List<Outcome<Machine>> start(Collection<Machine> machines) {
-        return each(machines, machine -> change(machine, "active"));
+        return each(machines, machine -> change(machine, "start", STATE, "active"));
     }
 
     @Override
     public List<Outcome<Machine>> stop(Collection<Machine> machines) {
-        return each(machines, machine -> change(machine, "stopped"));
+        return each(machines, machine -> change(machine, "stop", STATE, "stopped"));
+    }
+
+    @Override
+    public List<Outcome<Machine>> resize(Collection<Machine> machines, MachineSize size) {
+        return each(machines, machine -> change(machine, "resize", SIZE, size.text()));
     }
 
     private Price price() {
@@ -171,11 +180,14 @@ final class FakeProvider implements MachineProvider {
         return outcomes;
     }
 
-    private static void change(Machine machine, String state) {
+    /// @param place of the word in the machine's file that gets the value
+    private void change(Machine machine, String verb, int place, String value) {
+        type.hardware().change(verb, machine.name());
         Path file = Path.of(machine.id());
         try {
-            String text = Files.readString(file);
-            write(file, state + text.substring(text.indexOf(' ')));
+            String[] words = Files.readString(file).split(" ", -1);
+            words[place] = value;
+            write(file, String.join(" ", words));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -230,19 +242,24 @@ final class FakeProvider implements MachineProvider {
     private Machine read(Path file) {
         try {
             String[] words = Files.readString(file).split(" ", -1);
-            return Machine.named(
-                            file.getFileName().toString(),
-                            file.toString(),
-                            "fake",
-                            context.cluster())
-                    .region("fake1")
-                    .size(size(words[2]))
-                    .image(words[3])
-                    .addresses(List.of(words[1]))
-                    .state(words[0].equals("active") ? MachineState.ACTIVE : MachineState.STOPPED)
-                    .batch(words[4])
-                    .labels(labels(words.length > 5 ? words[5] : ""))
-                    .build();
+            MachineBuilder machine =
+                    Machine.named(
+                                    file.getFileName().toString(),
+                                    file.toString(),
+                                    type.name(),
+                                    context.cluster())
+                            .region("fake1")
+                            .size(size(words[SIZE]))
+                            .image(words[3])
+                            .addresses(List.of(words[1]))
+                            .state(
+                                    words[STATE].equals("active")
+                                            ? MachineState.ACTIVE
+                                            : MachineState.STOPPED)
+                            .batch(words[4])
+                            .labels(labels(words.length > 5 ? words[5] : ""));
+            type.hardware().describe(machine);
+            return machine.build();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

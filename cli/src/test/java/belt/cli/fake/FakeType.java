@@ -7,20 +7,46 @@ import belt.provider.ProviderContext;
 import belt.provider.ProviderOption;
 import belt.provider.ProviderOptions;
 import belt.provider.ProviderType;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
 /// A provider for transcripts, `--driver fake`. Each machine is a file in the cluster's folder, so that it outlives the
 /// command. The n-th machine gets the address 127.99.0.n.
 public final class FakeType implements ProviderType {
+    private final String name;
+    private final FakeHardware hardware;
+
+    public FakeType() {
+        this("fake", new FakeHardware() {});
+    }
+
+    /// A provider of another name whose machines are more than files.
+    public FakeType(String name, FakeHardware hardware) {
+        this.name = name;
+        this.hardware = hardware;
+    }
+
+    FakeHardware hardware() {
+        return hardware;
+    }
+
     @Override
     public String name() {
-        return "fake";
+        return name;
     }
 
     @Override
     public Set<Capability> capabilities() {
-        return Set.of(Capability.STOP_START, Capability.IDEMPOTENT_CREATE, Capability.INSTANT_LIST);
+        var all =
+                EnumSet.of(
+                        Capability.STOP_START,
+                        Capability.IDEMPOTENT_CREATE,
+                        Capability.INSTANT_LIST);
+        if (hardware.resizes()) {
+            all.add(Capability.RESIZE);
+        }
+        return all;
     }
 
     @Override

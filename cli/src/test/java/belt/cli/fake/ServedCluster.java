@@ -1,115 +1,98 @@
 package belt.cli.fake;
 
-import belt.core.Secret;
-import belt.http.DockerApi;
-import belt.http.relay.Engine;
-import belt.http.relay.LeaderForwarder;
-import belt.http.server.ApiServer;
-import belt.http.server.Listener;
-import belt.http.swarm.OwnInfo;
-import belt.http.testkit.FakeCluster;
-import belt.http.testkit.FakeLogs;
-import belt.pki.OperatorCa;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.daemon.testkit.Await;
+import belt.daemon.testkit.TestCluster;
+import belt.daemon.testkit.TestNode;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import java.util.Map;
 
-/// A cluster in memory behind beltd's own API, which answers where the provider `fake` has its first machine. node1 leads, node2 and
-/// node3 are workers without an API. Tasks run as soon as they exist, and each has printed two lines.
+/// A real cluster whose leader node1 answers where the provider `fake` has its first machine. The workers node2, node3, … have
+/// addresses that belt does not know, 127.98.0.2 and on, so it does not reach their APIs. Each task prints two lines.
 public final class ServedCluster implements AutoCloseable {
-    private static final String ADDRESS = "127.99.0.1";
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private final TestCluster cluster;
 
-    private final ApiServer server;
-
-    private ServedCluster(ApiServer server) {
-        this.server = server;
+    private ServedCluster(TestCluster cluster) {
+        this.cluster = cluster;
     }
 
     /// Starts it on a free port.
     ///
     /// @param folder the cluster's, whose operator CA signs the API's certificate; made if there is none yet
-    public static ServedCluster start(Path folder) throws IOException {
-        var cluster = new FakeCluster();
-        cluster.initWithOthers();
-        var listener =
-                new Listener.Tls(
-                        new InetSocketAddress(InetAddress.ofLiteral(ADDRESS), 0),
-                        context(operatorCa(folder.resolve("pki"))));
-        return new ServedCluster(
-                ApiServer.start(
-                        List.of(listener),
-                        "Docker/0.1.0",
-                        TIMEOUT,
-                        DockerApi.of(
-                                Engine.none(),
-                                cluster,
-                                new FakeLogs(),
-                                new LeaderForwarder(
-                                        () -> {
-                                            throw new AssertionError("node1 leads");
-                                        },
-                                        Duration.ZERO),
-                                new OwnInfo("node1", "0.1.0", 2, 1L << 30, List.of()),
-                                InstantSource.system())));
-    }
-
-    private static OperatorCa operatorCa(Path folder) throws IOException {
-        Path root = folder.resolve("ca.pem");
-        Path key = folder.resolve("ca-key.pem");
-        if (!Files.exists(key)) {
-            OperatorCa made = OperatorCa.create(InstantSource.system());
-            Files.createDirectories(folder);
-            Files.writeString(root, made.rootPem());
-            Files.writeString(key, made.keyPem().reveal());
+    /// @param nodes how many, with the leader
+    public static ServedCluster start(Path folder, int nodes) {
+        TestCluster cluster =
+                TestCluster.builder()
+                        .managers(1)
+                        .addresses("127.99.0.")
+                        .operatorFolder(folder)
+                        .heartbeat(Duration.ofSeconds(5))
+                        .start();
+        for (int number = 2; number <= nodes; number++) {
+            TestNode worker = cluster.machine("node" + number, "127.98.0." + number);
+            worker.start();
+            worker.join(cluster.leader(), cluster.workerToken());
         }
-        return OperatorCa.of(
-                Files.readString(root), Secret.of(Files.readString(key)), InstantSource.system());
-    }
-
-    private static SSLContext context(OperatorCa ca) throws IOException {
-        var pair = OperatorCa.newKeyPair();
-        Certificate[] chain =
-                ca.server(pair.getPublic(), "node1", List.of(ADDRESS))
-                        .chain()
-                        .toArray(Certificate[]::new);
-        try {
-            KeyStore own = KeyStore.getInstance("PKCS12");
-            own.load(null, null);
-            own.setKeyEntry("node1", pair.getPrivate(), new char[0], chain);
-            var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(own, new char[0]);
-            KeyStore operators = KeyStore.getInstance("PKCS12");
-            operators.load(null, null);
-            operators.setCertificateEntry("ca", ca.root());
-            var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(operators);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IOException("no TLS for the API: " + e.getMessage(), e);
-        }
+        cluster.awaitReady();
+        return new ServedCluster(cluster);
     }
 
     /// For `BELT_API_PORT`.
     public int port() {
-        return server.tlsAddress().orElseThrow().getPort();
+        return cluster.apiPort();
+    }
+
+    /// Its nodes and their tasks.
+    public TestCluster nodes() {
+        return cluster;
+    }
+
+    /// Waits until the cluster has done all that it was asked for, so that the next command always sees the same.
+    public void awaitRest() {
+        cluster.awaitReady();
+        ClusterClient api = cluster.api();
+        Await.until(
+                "all services are as their specs say",
+                () ->
+                        api.services().stream()
+                                .filter(each -> !rests(api, each))
+                                .map(ServiceSummary::name)
+                                .toList(),
+                List::isEmpty);
+    }
+
+    private static boolean rests(ClusterClient api, ServiceSummary service) {
+        List<String> id = List.of(service.id());
+        long wanted =
+                service.mode().equals("global")
+                        ? api.nodes().stream()
+                                .filter(node -> node.availability().equals("active"))
+                                .count()
+                        : service.desired();
+        List<TaskSummary> live =
+                api.tasks(Map.of("service", id)).stream()
+                        .filter(task ->
+                                task.running()
+                                        || List.of("ready", "running").contains(task.desired()))
+                        .toList();
+        List<String> current =
+                api.tasks(Map.of("service", id, "_up-to-date", List.of("true"))).stream()
+                        .map(TaskSummary::id)
+                        .toList();
+        return live.size() == wanted
+                && live.stream()
+                        .allMatch(task ->
+                                task.running()
+                                        && task.desired().equals("running")
+                                        && current.contains(task.id()));
     }
 
     @Override
     public void close() {
-        server.close();
+        cluster.close();
     }
 }

@@ -23,10 +23,11 @@ import java.util.stream.Collectors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/// The API of the nodes node1 (leads), node2 (a worker) and node3 (in no cluster) at 127.99.0.1 to 3, where the
+/// Canned answers for the nodes node1 (leads), node2 (a worker) and node3 (in no cluster) at 127.99.0.1 to 3, where the
 /// provider `fake` has its machines. It knows the services `web` and `monitor_grafana`, and the node `mg1`, which waits to be accepted, and
-/// records requests for changes without carrying them out.
-public final class FakeApi implements AutoCloseable {
+/// records requests for changes without carrying them out. It has none of a cluster's rules: it serves tests of what belt sends and
+/// prints. What a command does to a cluster is tested on a real one.
+public final class CannedApi implements AutoCloseable {
     private static final String WEB =
             """
             {"ID":"s1","Version":{"Index":7},"Spec":{"Name":"web","Labels":{"com.docker.stack.namespace":"old"},"TaskTemplate":{"ContainerSpec":{"Image":"hello:1",
@@ -51,7 +52,6 @@ public final class FakeApi implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final List<String> changes = new ArrayList<>();
     private final Map<String, String> answers = new LinkedHashMap<>();
-    private final Map<String, String> refusals = new ConcurrentHashMap<>();
     private final Map<Integer, String> standings = new ConcurrentHashMap<>();
     private final Set<Integer> leaderless = ConcurrentHashMap.newKeySet();
 
@@ -61,7 +61,7 @@ public final class FakeApi implements AutoCloseable {
             {"state":"running","command":"belt restart node2","began":"2026-05-04T10:00:00Z","seen":"2026-05-04T10:00:00Z"}\
             """;
 
-    private FakeApi() {
+    private CannedApi() {
         String nodes =
                 "[" + node("n1", "node1", "manager") + "," + node("n2", "node2", "worker") + "]";
         answers.put("/nodes", nodes);
@@ -80,7 +80,13 @@ public final class FakeApi implements AutoCloseable {
         answers.put("/tasks/t1", TASK);
         answers.put("/services/s1/logs", "");
         answers.put("/belt/v1/services/s1/placement", "[]");
-        replaceRoot("ROOT");
+        answers.put(
+                "/swarm",
+                """
+                {"ID":"c1","JoinTokens":{"Worker":"w","Manager":"m"},"TLSInfo":{"TrustRoot":"ROOT"},
+                "Spec":{"Labels":{"belt.op.7":"%s"}}}\
+                """
+                        .formatted(OPERATION.replace("\"", "\\\"")));
         answers.put(
                 "/belt/v1/waiting",
                 "[{\"ID\":\"n9\",\"Name\":\"node3\",\"Addr\":\"127.99.0.3\",\"From\":\"127.99.0.3\",\"Key\":\"ab\"}]");
@@ -134,8 +140,8 @@ public final class FakeApi implements AutoCloseable {
     /// Starts it.
     ///
     /// @param tls from {@link #certify}
-    public static FakeApi start(List<SSLContext> tls) throws IOException {
-        var api = new FakeApi();
+    public static CannedApi start(List<SSLContext> tls) throws IOException {
+        var api = new CannedApi();
         int port = 0;
         for (int number = 1; number <= 3; number++) {
             String address = "127.99.0." + number;
@@ -188,41 +194,10 @@ public final class FakeApi implements AutoCloseable {
         }
     }
 
-    /// Answers every change at a path with an error.
-    public void refuse(String path, String message) {
-        refusals.put(path, message);
-    }
-
     /// Gives a node one more label.
     public void label(String node, String key, String value) {
         String own = "\"Labels\":{\"on\":\"" + node + "\"";
         changeNodes(own, own + ",\"" + key + "\":\"" + value + "\"");
-    }
-
-    /// Makes node2 and node3 managers beside node1.
-    public void threeManagers() {
-        String others = node("n2", "node2", "manager") + "," + node("n3", "node3", "manager");
-        answers.put(
-                "/nodes",
-                "["
-                        + node("n1", "node1", "manager")
-                        + ","
-                        + others.replace("\"Leader\":true", "\"Leader\":false")
-                        + "]");
-    }
-
-    /// Lets the only task end.
-    public void endTasks() {
-        answers.put("/tasks", "[]");
-    }
-
-    /// Binds the service `web` to a node.
-    public void pinWeb(String node) {
-        String pinned =
-                "\"TaskTemplate\":{\"Placement\":{\"Constraints\":[\"node.hostname == "
-                        + node
-                        + "\"]},";
-        answers.put("/services", "[" + WEB.replaceFirst("\"TaskTemplate\":\\{", pinned) + "]");
     }
 
     private void changeNodes(String text, String by) {
@@ -248,17 +223,6 @@ public final class FakeApi implements AutoCloseable {
                 });
     }
 
-    /// Gives the cluster a root certificate that no node knows, unless it is `ROOT`.
-    public void replaceRoot(String pem) {
-        answers.put(
-                "/swarm",
-                """
-                {"ID":"c1","JoinTokens":{"Worker":"w","Manager":"m"},"TLSInfo":{"TrustRoot":"%s"},
-                "Spec":{"Labels":{"belt.op.7":"%s"}}}\
-                """
-                        .formatted(pem, OPERATION.replace("\"", "\\\"")));
-    }
-
     /// The requests for changes, `POST /nodes/n2/update`, since the last call.
     public synchronized List<String> takeChanges() {
         List<String> taken = List.copyOf(changes);
@@ -276,18 +240,11 @@ public final class FakeApi implements AutoCloseable {
             synchronized (this) {
                 changes.add(method + " " + path);
             }
-            String refusal = refusals.get(path);
-            if (refusal != null) {
-                reply(exchange, 400, "{\"message\":\"" + refusal + "\"}");
-            } else {
-                String made = "{\"ID\":\"s2\",\"Id\":\"n2\"}";
-                reply(
-                        exchange,
-                        200,
-                        List.of("/swarm/init", "/belt/v1/restore").contains(path)
-                                ? "\"n3\""
-                                : made);
-            }
+            String made = "{\"ID\":\"s2\",\"Id\":\"n2\"}";
+            reply(
+                    exchange,
+                    200,
+                    List.of("/swarm/init", "/belt/v1/restore").contains(path) ? "\"n3\"" : made);
         } else if (path.equals("/_ping")) {
             exchange.getResponseHeaders().set("Swarm", standing);
             exchange.getResponseHeaders().set("Belt-Version", "0.1.0");
@@ -305,14 +262,14 @@ public final class FakeApi implements AutoCloseable {
                     """
                             .formatted(node == 3 ? "" : "n" + node, node, words[0], words[1]));
         } else if (path.startsWith("/belt/v1/diagnosis/services/")) {
-            reply(exchange, 200, FakeDoctor.forwarding());
+            reply(exchange, 200, CannedDiagnosis.forwarding());
         } else if (path.startsWith("/belt/v1/diagnosis")) {
             reply(
                     exchange,
                     200,
                     path.endsWith("/probe")
-                            ? FakeDoctor.paths()
-                            : FakeDoctor.facts(node, isRepaired()));
+                            ? CannedDiagnosis.paths()
+                            : CannedDiagnosis.facts(node, isRepaired()));
         } else if (path.equals("/tasks")
                 && String.valueOf(exchange.getRequestURI().getQuery())
                         .matches(".*\"node\":\\W*n2\\W*(true)?\\W*")) {

@@ -2,10 +2,10 @@ package belt.cli.fake;
 
 import java.time.Instant;
 
-/// What the nodes of {@link FakeApi} answer to `belt doctor`. They reach each other; on node2 a rule was changed,
+/// What the nodes of {@link CannedApi} answer to `belt doctor`. They reach each other; on node2 a rule was changed,
 /// until it is repaired.
-final class FakeDoctor {
-    private FakeDoctor() {}
+final class CannedDiagnosis {
+    private CannedDiagnosis() {}
 
     static String facts(int node, boolean repaired) {
         String differences =

@@ -1,0 +1,88 @@
+package belt.cli;
+
+import static belt.cli.Interruption.CTRL_C;
+import static belt.cli.Interruption.KILL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.cli.Scenario.Attempt;
+import belt.cli.hosts.ChangeGate.Change;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// `belt node drain` in a real cluster.
+@ExtendWith(SharedCluster.Resolver.class)
+class NodeDrainTest {
+    private static final Scenario WORKERS =
+            new Scenario(cluster -> {
+                cluster.deploy("");
+                List<String> workers = cluster.workers();
+                String names = String.join(" ", workers);
+                return new Attempt(
+                        "node drain " + names,
+                        workers.getFirst(),
+                        () -> {
+                            assertThat(cluster.tasks().values())
+                                    .hasSize(5)
+                                    .doesNotContainAnyElementsOf(workers);
+                            for (String worker : workers) {
+                                assertThat(cluster.node(worker).availability()).isEqualTo("drain");
+                                assertThat(cluster.host(worker).tasks()).isZero();
+                                cluster.belt("node update --availability active " + worker);
+                            }
+                        });
+            });
+
+    @Test
+    void aDrainWhoseBeltIsGoneIsAnOperationToGoOnWith(SharedCluster shared) throws Throwable {
+        shared.use(cluster -> WORKERS.run(cluster, KILL, new Change("POST /nodes/ID/update", 1)));
+    }
+
+    @Test
+    void ctrlCGivesTheAvailabilityBack(SharedCluster shared) throws Throwable {
+        shared.use(cluster -> {
+            cluster.deploy("");
+            String worker = cluster.workers().getFirst();
+            cluster.belt("node update --availability pause " + worker);
+            String again =
+                    CTRL_C.cut(
+                            cluster,
+                            "node drain " + worker,
+                            new Change("POST /nodes/ID/update", 1));
+            assertThat(cluster.node(worker).availability()).isEqualTo("pause");
+
+            cluster.belt(again);
+            assertThat(cluster.tasks().values()).hasSize(5).doesNotContain(worker);
+            cluster.belt("node update --availability active " + worker);
+            cluster.assertWhole();
+        });
+    }
+
+    @Tag("full")
+    @Test
+    void tasksWithoutRoomElsewhereComeBack(SharedCluster shared) throws Throwable {
+        shared.use(cluster -> {
+            String worker = cluster.workers().getFirst();
+            cluster.belt("node update --label-add disk=ssd " + worker);
+            cluster.deploy("--constraint node.labels.disk==ssd");
+
+            assertThat(cluster.belt(10, "node drain " + worker).err)
+                    .contains("tasks of web cannot run elsewhere", "have their availability back");
+            cluster.await("the tasks", () -> cluster.tasks().size() == 5);
+            assertThat(cluster.tasks().values()).containsOnly(worker);
+            cluster.belt("service rm web");
+            cluster.belt("node update --label-rm disk " + worker);
+            cluster.assertWhole();
+        });
+    }
+
+    @Tag("full")
+    @TestFactory
+    Stream<DynamicTest> atEveryStep(SharedCluster shared) throws Throwable {
+        return WORKERS.sweep(shared, KILL, CTRL_C);
+    }
+}

@@ -1,0 +1,145 @@
+package belt.cli;
+
+import static belt.cli.Interruption.KILL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.cli.hosts.ChangeGate.Change;
+import belt.cli.hosts.Host;
+import belt.client.TaskSummary;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// `belt op` in a real cluster. The tests of each long change go on with it by `belt op attach`.
+@ExtendWith(SharedCluster.Resolver.class)
+class OpCommandsTest {
+    private static final Change FIRST_UPDATE = new Change("POST /nodes/ID/update", 1);
+
+    @Test
+    void cancellingWhatNobodyWorksOnLetsTasksComeBack(SharedCluster shared) throws Throwable {
+        shared.use(cluster -> {
+            String worker = cluster.workers().getFirst();
+            KILL.cut(cluster, "node upgrade --reboot " + worker, FIRST_UPDATE);
+            assertThat(cluster.node(worker).availability()).isEqualTo("drain");
+            assertThat(cluster.belt("node ls").err).contains(worker + " is drained for an upgrade");
+
+            assertThat(cluster.belt("op cancel " + open(cluster)).err)
+                    .contains(worker + " gets tasks again");
+            cluster.assertWhole();
+        });
+    }
+
+    @Test
+    void aFailedOneNamesItsCommand(SharedCluster shared) throws Throwable {
+        shared.use(cluster -> {
+            String worker = cluster.workers().getFirst();
+            cluster.deploy("--constraint node.hostname==" + worker);
+            cluster.belt(10, "node drain " + worker);
+            String id = cluster.belt("op ls -q").out.lines().toList().getLast();
+            assertThat(cluster.belt(1, "op attach " + id).err)
+                    .contains(
+                            "service web can run on no other node",
+                            "try:  belt node drain " + worker + "\n");
+
+            cluster.belt("service rm web");
+            cluster.belt("node drain " + worker);
+            cluster.belt("node update --availability active " + worker);
+            cluster.assertWhole();
+        });
+    }
+
+    @Test
+    void anUpdateOfAServiceIsListedAndRolledBack(SharedCluster shared) throws Throwable {
+        shared.use(cluster -> {
+            cluster.deploy("--update-delay 1h --update-monitor 1ms");
+            cluster.belt("service update -d --image hello:2 web");
+            cluster.await("the first new task", () -> images(cluster).contains("hello:2"));
+            assertThat(cluster.belt("op ls").out).containsPattern("service/web\\s+running");
+
+            assertThat(cluster.belt("op cancel service/web").err)
+                    .contains("belt op attach service/web");
+            assertThat(cluster.api().requireService("web").updateState()).startsWith("rollback");
+            cluster.await(
+                    "the way back", () -> images(cluster).equals(Collections.nCopies(5, "hello")));
+        });
+    }
+
+    /// The belt that works hears of it when it next writes its record, after five seconds.
+    @Tag("full")
+    @Test
+    void aCancelledOneEndsBetweenTwoNodesAndGoesOnElsewhere(SharedCluster shared) throws Throwable {
+        shared.use(cluster -> {
+            List<Host> workers = cluster.workers().stream().map(cluster::host).toList();
+            List<Integer> boots = workers.stream().map(Host::boots).toList();
+            cluster.gate()
+                    .at(
+                            FIRST_UPDATE,
+                            () -> {
+                                cluster.await(
+                                        "its record", () -> !cluster.openOperations().isEmpty());
+                                cluster.belt("op cancel " + open(cluster));
+                                Map<String, String> asked = cluster.openOperations();
+                                cluster.await(
+                                        "its next record",
+                                        () -> !cluster.openOperations().equals(asked));
+                            });
+
+            assertThat(cluster.belt(143, "node upgrade --reboot").err)
+                    .contains("cancelled with belt op cancel");
+            assertThat(workers).map(Host::boots).containsExactly(boots.get(0) + 1, boots.get(1));
+            assertThat(cluster.nodes()).allMatch(node -> node.availability().equals("active"));
+
+            cluster.belt("op attach " + open(cluster));
+            assertThat(workers.get(1).boots()).isEqualTo(boots.get(1) + 1);
+            cluster.assertWhole();
+        });
+    }
+
+    @Tag("full")
+    @Test
+    void oneThatRunsIsFollowedToItsEnd(SharedCluster shared) throws Throwable {
+        shared.use(cluster -> {
+            String worker = cluster.workers().getFirst();
+            BeltRun other = cluster.operator();
+            var followed = new CompletableFuture<Integer>();
+            cluster.gate()
+                    .at(
+                            FIRST_UPDATE,
+                            () -> {
+                                cluster.await(
+                                        "its record", () -> !cluster.openOperations().isEmpty());
+                                String id = open(cluster);
+                                Thread.ofVirtual()
+                                        .start(() ->
+                                                followed.complete(other.run("op", "attach", id)));
+                                cluster.await(
+                                        "the other operator",
+                                        () -> other.errSoFar().contains(", by "));
+                            });
+
+            cluster.belt("node upgrade --reboot " + worker);
+            assertThat(followed.get()).isZero();
+            assertThat(other.err)
+                    .startsWith("belt node upgrade --reboot --batch 1 " + worker)
+                    .endsWith("done\n");
+            cluster.assertWhole();
+        });
+    }
+
+    private static List<String> images(HostedCluster cluster) {
+        return cluster.api().tasks(Map.of()).stream()
+                .filter(TaskSummary::running)
+                .map(TaskSummary::image)
+                .toList();
+    }
+
+    /// The number of the only operation that has not ended.
+    private static String open(HostedCluster cluster) {
+        assertThat(cluster.openOperations()).hasSize(1);
+        return cluster.openOperations().keySet().iterator().next();
+    }
+}

@@ -1,0 +1,76 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.daemon.testkit.Await;
+import belt.daemon.testkit.TestCluster;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The tokens and the CA of a real cluster.
+class SwarmCommandsTest {
+    @TempDir private Path folder;
+
+    @Test
+    void theTokenOfARoleIsPrinted() {
+        try (var world = ServedWorld.in(folder, 1)) {
+            BeltRun run = world.run();
+            TestCluster cluster = world.served().nodes();
+            run.belt(0, "swarm", "join-token", "-q", "manager");
+            assertThat(run.out).isEqualTo(cluster.managerToken().reveal() + "\n");
+            run.belt(0, "swarm", "join-token", "worker");
+            assertThat(run.out)
+                    .contains(
+                            "    docker swarm join --token %s %s\n"
+                                    .formatted(
+                                            cluster.workerToken().reveal(),
+                                            cluster.leader().joinAddress()));
+            run.belt(2, "swarm", "join-token", "leader");
+        }
+    }
+
+    @Test
+    void aRotatedCaIsPrinted() {
+        try (var world = ServedWorld.in(folder, 2)) {
+            BeltRun run = world.run();
+            TestCluster cluster = world.served().nodes();
+            String first = cluster.api().rootPem().strip();
+            run.belt(0, "swarm", "ca");
+            assertThat(run.out).isEqualTo(first + "\n");
+
+            run.belt(0, "swarm", "ca", "--rotate");
+            String second = cluster.api().rootPem().strip();
+            assertThat(run.out).isEqualTo(second + "\n").doesNotContain(first);
+
+            run.belt(0, "swarm", "ca", "--rotate", "--detach");
+            assertThat(run.out).isEmpty();
+            Await.until("a third root", () -> !cluster.api().rootPem().strip().equals(second));
+        }
+    }
+
+    @Test
+    void aRotationThatWaitsNamesTheNodeThatIsDownAndIsAnOperation() {
+        try (var world = ServedWorld.in(folder, 2)) {
+            BeltRun run = world.run();
+            TestCluster cluster = world.served().nodes();
+            cluster.node("node2").api().leave(false);
+            Await.until("node2 is down", () -> !cluster.api().requireNode("node2").ready());
+
+            run.belt(8, "swarm", "ca", "--rotate", "--timeout", "300ms");
+            assertThat(run.err)
+                    .containsPattern("the rotation of the CA waits for (node1, )?node2")
+                    .contains("belt node rm", "belt doctor node2");
+            run.belt(0, "op", "ls", "-o", "template={{id}} {{state}}");
+            assertThat(run.out).isEqualTo("ca running\n");
+            run.belt(10, "op", "cancel", "ca");
+
+            run.belt(0, "node", "rm", "node2");
+            Await.until(
+                    "the rotation ends",
+                    () -> !cluster.api().cluster().flag("RootRotationInProgress"));
+            run.belt(0, "op", "ls", "-q");
+            assertThat(run.out).isEmpty();
+        }
+    }
+}

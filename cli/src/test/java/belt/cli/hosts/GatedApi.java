@@ -1,0 +1,36 @@
+package belt.cli.hosts;
+
+import belt.http.relay.LeaderForwarder;
+import belt.http.server.ApiHandler;
+import belt.http.server.Exchange;
+import java.io.IOException;
+
+/// A node's API behind a {@link ChangeGate}. It concerns only the changes that a command sends to this node: not what a manager
+/// forwards, and not what a test asks by itself.
+record GatedApi(ApiHandler api, ChangeGate gate) implements ApiHandler {
+    /// By it a command keeps the record of its operation, on a thread and at times of its own.
+    private static final String RECORD = "/swarm/update";
+
+    @Override
+    public void answer(Exchange exchange) throws IOException, InterruptedException {
+        if (exchange.header(LeaderForwarder.COMMAND) == null
+                || exchange.header(LeaderForwarder.AUTHOR) != null) {
+            api.answer(exchange);
+            return;
+        }
+        String what = exchange.method() + " " + exchange.path().replaceAll("[0-9a-z]{25}", "ID");
+        if (exchange.path().equals(RECORD) ? gate.isShut() : !gate.pass(what)) {
+            exchange.cut(new IOException("belt is shut out"));
+            return;
+        }
+        boolean done = false;
+        try {
+            api.answer(exchange);
+            done = exchange.status() < 400;
+        } finally {
+            if (!done) {
+                gate.withdraw(what);
+            }
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package belt.cli.hosts;
+
+import belt.provision.NodePaths;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Does to a {@link Host} what belt's scripts do to a machine. It knows each by a line of its text, and fails on any other, so that
+/// a new script is noticed. The scripts themselves are tested on real machines.
+///
+/// @param home where the login account's uploads arrive
+record HostShell(Host host, Path home, ChangeGate gate) {
+    private static final int NOT_FOUND = 127;
+    private static final int NOTHING_NEWER = 9;
+
+    /// @param text for stdout if the code is 0, else for stderr
+    record Result(int code, String text) {
+        static final Result DONE = new Result(0, "");
+    }
+
+    /// belt is shut out or the host is off: the connection is to be closed.
+    static final class ShutOut extends IOException {}
+
+    Result run(String script) throws IOException {
+        if (!host.isOn()) {
+            throw new ShutOut();
+        }
+        if (script.startsWith("LOGIN=")) {
+            return new Result(
+                    0, HostFactsText.of(host, paths("FILES", script), paths("CONTENTS", script)));
+        }
+        if (script.contains("needs_reboot()")) {
+            return packages(script);
+        }
+        if (script.contains("curl -fs") || script.contains("systemctl is-active")) {
+            boolean answers =
+                    script.contains(NodePaths.ENGINE_SOCKET) || !host.runningVersion().isEmpty();
+            return new Result(answers ? 0 : 1, "");
+        }
+        boolean printsNothing =
+                script.equals("true")
+                        || script.contains("cloud-init status")
+                        || script.contains("-exec sha256sum") // so the whole bundle is sent
+                        || script.startsWith("journalctl ")
+                        || script.contains("for d in /etc /opt")
+                        || script.startsWith("mkdir -p /opt/belt && ");
+        return printsNothing ? Result.DONE : step(script);
+    }
+
+    private Result step(String script) throws IOException {
+        if (script.contains("install -o root")) {
+            return settle(script);
+        }
+        if (script.contains("tar -xzf")) {
+            return unpack(word("v=(\\S+)", script), word("echo (\\w{64})", script));
+        }
+        if (script.startsWith("mkdir -p ") && script.contains("chown 0:0")) {
+            String path = word("mkdir -p (\\S+)", script);
+            var folder = new Host.File(word("chmod 0*(\\d+)", script), Optional.empty());
+            return change("make " + path, () -> host.write(path, folder));
+        }
+        if (script.startsWith("ln -sfn ")) {
+            return change("link beltd", () -> host.link(word("ln -sfn (\\S+)", script)));
+        }
+        if (script.startsWith("rm -rf -- ")) {
+            List<String> paths = List.of(word("-- (.*)", script).split(" "));
+            return change("remove files", () -> paths.forEach(host::remove));
+        }
+        return service(script);
+    }
+
+    private Result service(String script) throws ShutOut {
+        if (script.endsWith("systemctl start beltd")) {
+            return change("start beltd", host::startBeltd);
+        }
+        if (script.endsWith("systemctl restart beltd")) {
+            return change(
+                    "restart beltd",
+                    () -> {
+                        host.stopBeltd();
+                        host.startBeltd();
+                    });
+        }
+        if (script.contains("systemctl restart docker")) {
+            return change("restart the engine", host::restartEngine);
+        }
+        if (script.endsWith("systemctl reload docker")) {
+            return Result.DONE;
+        }
+        return new Result(NOT_FOUND, "HostShell does not know the script: " + script);
+    }
+
+    /// The last step of an upload moves the file from the home folder to its place.
+    private Result settle(String script) throws IOException {
+        Path arrived = home.resolve(word("-m \\d+ /*(\\S+) ", script));
+        String path = word("mv -f \"\\$t\" (\\S+)", script);
+        var file =
+                new Host.File(word("-m 0*(\\d+) ", script), Optional.of(Files.readString(arrived)));
+        Files.delete(arrived);
+        String name = path.startsWith(NodePaths.BUNDLES) ? "the bundle" : path;
+        return change("write " + name, () -> host.write(path, file));
+    }
+
+    private Result unpack(String version, String sha256) throws ShutOut {
+        String archive = NodePaths.incoming(version);
+        if (host.findFile(archive).isEmpty()) {
+            return new Result(2, "tar: " + archive + ": No such file or directory");
+        }
+        return change(
+                "unpack the bundle",
+                () -> {
+                    host.unpack(version, sha256);
+                    host.remove(archive);
+                });
+    }
+
+    /// As with Debian's `docker.io`, an upgrade leaves the running engine alone.
+    private Result packages(String script) throws ShutOut {
+        Host.Releases engine = host.engine();
+        Host.Releases kernel = host.kernel();
+        boolean newerEngine = engine.installed() < engine.offered();
+        if (script.startsWith("REFRESH=")) {
+            int packages = (newerEngine ? 1 : 0) + (kernel.installed() < kernel.offered() ? 1 : 0);
+            return new Result(
+                    0,
+                    "engine=%s\npackages=%d\nreboot=%s\n"
+                            .formatted(
+                                    newerEngine ? "20.10." + engine.offered() : "",
+                                    packages,
+                                    kernel.running() < kernel.installed() ? "yes" : "no"));
+        }
+        if (script.contains("--force-confold")) {
+            return change(
+                    "upgrade all packages",
+                    () -> {
+                        host.installEngine();
+                        host.installKernel();
+                    });
+        }
+        return newerEngine
+                ? change("upgrade the engine", host::installEngine)
+                : new Result(NOTHING_NEWER, "");
+    }
+
+    private Result change(String what, Runnable effect) throws ShutOut {
+        if (!gate.pass(host.name() + ": " + what)) {
+            throw new ShutOut();
+        }
+        effect.run();
+        return Result.DONE;
+    }
+
+    private static List<String> paths(String variable, String script) {
+        return List.of(word("(?m)^" + variable + "=(.*)", script).split(" "));
+    }
+
+    /// The first group of a pattern, without the shell's quotes.
+    private static String word(String pattern, String script) {
+        Matcher matcher = Pattern.compile(pattern).matcher(script);
+        if (!matcher.find()) {
+            throw new IllegalArgumentException("no " + pattern + " in " + script);
+        }
+        return matcher.group(1).replace("'", "");
+    }
+}

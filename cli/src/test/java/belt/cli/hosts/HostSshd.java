@@ -1,0 +1,151 @@
+package belt.cli.hosts;
+
+import belt.core.ShellWords;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.sshd.common.file.virtualfs.VirtualFileSystemFactory;
+import org.apache.sshd.common.kex.BuiltinDHFactories;
+import org.apache.sshd.common.keyprovider.KeyPairProvider;
+import org.apache.sshd.common.session.Session;
+import org.apache.sshd.common.session.SessionContext;
+import org.apache.sshd.common.session.SessionListener;
+import org.apache.sshd.core.CoreModuleProperties;
+import org.apache.sshd.server.Environment;
+import org.apache.sshd.server.ExitCallback;
+import org.apache.sshd.server.ServerBuilder;
+import org.apache.sshd.server.SshServer;
+import org.apache.sshd.server.channel.ChannelSession;
+import org.apache.sshd.server.command.Command;
+import org.apache.sshd.sftp.server.SftpSubsystemFactory;
+
+/// One SSH server for all hosts, on the address of each. It takes every key, and gives belt's scripts to the host's {@link HostShell}.
+/// A host that accepts no logins closes the connection.
+final class HostSshd implements AutoCloseable {
+    private final SshServer server = SshServer.setUpDefaultServer();
+    private final Map<String, HostShell> shells = new HashMap<>();
+
+    /// @param folder for the home folders
+    HostSshd(List<Host> hosts, Path folder, int port, ChangeGate gate)
+            throws IOException, GeneralSecurityException {
+        for (Host host : hosts) {
+            Path home = Files.createDirectories(folder.resolve(host.name()));
+            shells.put(host.address(), new HostShell(host, home, gate));
+        }
+        server.setHost(String.join(",", shells.keySet()));
+        server.setPort(port);
+        CoreModuleProperties.TCP_NODELAY.set(server, true);
+        server.setKeyExchangeFactories(
+                List.of(ServerBuilder.DH2KEX.apply(BuiltinDHFactories.curve25519)));
+        var keys = KeyPairGenerator.getInstance("EC");
+        keys.initialize(256);
+        server.setKeyPairProvider(KeyPairProvider.wrap(keys.generateKeyPair()));
+        server.setPublickeyAuthenticator((_, _, _) -> true);
+        server.addSessionListener(
+                new SessionListener() {
+                    @Override
+                    public void sessionCreated(Session session) {
+                        if (!shell(session).host().acceptsLogins()) {
+                            session.close(true);
+                        }
+                    }
+                });
+        server.setCommandFactory((channel, line) -> new Script(shell(channel.getSession()), line));
+        server.setSubsystemFactories(List.of(new SftpSubsystemFactory()));
+        server.setFileSystemFactory(
+                new VirtualFileSystemFactory() {
+                    @Override
+                    public Path getUserHomeDir(SessionContext session) {
+                        return shell(session).home();
+                    }
+                });
+        server.start();
+    }
+
+    private HostShell shell(SessionContext session) {
+        var local = (InetSocketAddress) session.getLocalAddress();
+        return Objects.requireNonNull(shells.get(local.getAddress().getHostAddress()));
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.stop(true);
+    }
+
+    /// One command line: `exec sudo -n -- /bin/sh -c SCRIPT`, where the script's first line prints a mark and the process id.
+    private static final class Script implements Command {
+        private final HostShell shell;
+        private final String line;
+        private OutputStream out = OutputStream.nullOutputStream();
+        private OutputStream err = OutputStream.nullOutputStream();
+        private ExitCallback exit = (_, _, _) -> {};
+
+        Script(HostShell shell, String line) {
+            this.shell = shell;
+            this.line = line;
+        }
+
+        @Override
+        public void start(ChannelSession channel, Environment environment) {
+            Thread.ofVirtual()
+                    .name("shell of " + shell.host().name())
+                    .start(() -> {
+                        try {
+                            answer();
+                        } catch (IOException _) { // belt is shut out or gone, or the host is off
+                            channel.getSession().close(true);
+                        }
+                    });
+        }
+
+        private void answer() throws IOException {
+            String[] parts =
+                    ShellWords.split(line, IllegalArgumentException::new).getLast().split("\n", 2);
+            write(out, parts[0].substring("echo ".length()).replace("$$", "4242") + "\n");
+            HostShell.Result result;
+            try {
+                result = shell.run(parts[1].strip());
+            } catch (RuntimeException e) { // the failure of the step shows it
+                result = new HostShell.Result(70, e.toString());
+            }
+            write(result.code() == 0 ? out : err, result.text());
+            exit.onExit(result.code());
+        }
+
+        private static void write(OutputStream to, String text) throws IOException {
+            to.write(text.getBytes(StandardCharsets.UTF_8));
+            to.flush();
+        }
+
+        @Override
+        public void destroy(ChannelSession channel) {} // as on a machine, a script goes on
+
+        @Override
+        public void setInputStream(InputStream stream) {}
+
+        @Override
+        public void setOutputStream(OutputStream stream) {
+            out = stream;
+        }
+
+        @Override
+        public void setErrorStream(OutputStream stream) {
+            err = stream;
+        }
+
+        @Override
+        public void setExitCallback(ExitCallback callback) {
+            exit = callback;
+        }
+    }
+}
