@@ -42,6 +42,9 @@ class SelfJoinIT {
 
     @AfterEach
     void cleanUp() throws Exception {
+        if (operator == null) {
+            return; // skipped
+        }
         operator.belt("rollback", "-y", "--accept-risk", "data-loss");
         operator.belt("rm", "-y", "--accept-risk", "data-loss", "*");
     }

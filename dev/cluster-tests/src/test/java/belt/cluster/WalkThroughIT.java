@@ -37,6 +37,9 @@ class WalkThroughIT {
 
     @AfterEach
     void cleanUp() throws Exception {
+        if (operator == null) {
+            return; // skipped
+        }
         operator.belt("rm", "-y", "--accept-risk", "data-loss", "node[1:4]");
     }
 
