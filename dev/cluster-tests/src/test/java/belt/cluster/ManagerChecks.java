@@ -60,6 +60,7 @@ abstract class ManagerChecks {
                     "iptables -D INPUT -p tcp --dport 2378 -j DROP; iptables -D OUTPUT -p tcp --dport 2378 -j DROP");
         }
         sh.await("on node3 node ls --format '{{.ManagerStatus}}' | grep -c Reachable", "2");
+        sh.await("belt doctor", ".*healthy: 4 nodes");
     }
 
     @Test

@@ -94,7 +94,7 @@ abstract class ObservationChecks {
         sh.await("belt op ls", ".*running.*belt up.*");
         up.kill();
         sh.ssh("node2", "iptables -D" + hold);
-        assertThat(sh.ok("docker service ls")).doesNotContain("late");
+        assertThat(sh.ok("docker service ls --format '{{.Name}}'")).doesNotContain("late");
         sh.await("belt op ls", ".*interrupted.*belt up.*");
         sh.ok("belt op attach -y $(belt op ls | grep interrupted | cut -f 1)");
         assertThat(sh.ok("belt op ls")).doesNotContain("interrupted", "running");

@@ -52,7 +52,8 @@ final class Terminal {
                 """);
         awaitNodes();
         if (!ok("docker node ls -q -f role=manager | wc -l").equals(Integer.toString(managers))) {
-            ok("belt node " + (managers == 1 ? "demote" : "promote") + " node2 node3");
+            await(MANAGERS, "Leader( Reachable Reachable)?");
+ok("belt node " + (managers == 1 ? "demote" : "promote") + " node2 node3");
         }
         await(MANAGERS, managers == 1 ? "Leader" : "Leader Reachable Reachable");
         awaitReplicas("web", 2);
