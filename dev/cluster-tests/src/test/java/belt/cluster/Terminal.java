@@ -41,6 +41,8 @@ final class Terminal {
     ///
     /// @param managers 1 for node1 alone, 3 for node2 and node3 too
     void needCluster(int managers) throws InterruptedException {
+        // the leader calls a node ready for some seconds after its beltd has ended
+        await("for n in node{1..4}; do on $n version -f up; done | xargs", "up up up up");
         ok(
                 """
                 if ! docker node ls; then
@@ -53,7 +55,7 @@ final class Terminal {
         awaitNodes();
         if (!ok("docker node ls -q -f role=manager | wc -l").equals(Integer.toString(managers))) {
             await(MANAGERS, "Leader( Reachable Reachable)?");
-ok("belt node " + (managers == 1 ? "demote" : "promote") + " node2 node3");
+            ok("belt node " + (managers == 1 ? "demote" : "promote") + " node2 node3");
         }
         await(MANAGERS, managers == 1 ? "Leader" : "Leader Reachable Reachable");
         awaitReplicas("web", 2);
