@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -81,7 +80,6 @@ class AcrossSitesIT extends CloudClusterContract {
     }
 
     @Test
-    @Order(0)
     void anUnknownInterfaceIsRefusedBeforeMachinesAreMade() {
         wasRefused(
                 "interface",
@@ -92,7 +90,6 @@ class AcrossSitesIT extends CloudClusterContract {
     }
 
     @Test
-    @Order(0)
     void aManagerBehindNatIsRefusedBeforeMachinesAreMade() {
         wasRefused(
                 "manager",
@@ -103,7 +100,6 @@ class AcrossSitesIT extends CloudClusterContract {
     }
 
     @Test
-    @Order(0)
     void aPoolInTheServersLanIsRefusedBeforeMachinesAreMade() {
         wasRefused(
                 "pool",
@@ -123,7 +119,6 @@ class AcrossSitesIT extends CloudClusterContract {
     }
 
     @Test
-    @Order(10)
     void nothingCrossesBetweenSitesInClearAndInsideOneVxlanStaysPlain() throws Exception {
         try (Capture between = bed.captureBetweenSites();
                 Capture ec2 = bed.captureInside(bed.ec2().guests().getFirst());
@@ -150,7 +145,6 @@ class AcrossSitesIT extends CloudClusterContract {
 
     /// The server's link, less WireGuard and VXLAN.
     @Test
-    @Order(10)
     void tasksHaveTheMtuOfTheNarrowestWay() {
         assertThat(Integer.parseInt(probe(WORKER, "mtu")))
                 .isBetween(1450 - 80 - 50, 1450 - 60 - 50);
@@ -165,7 +159,6 @@ class AcrossSitesIT extends CloudClusterContract {
     }
 
     @Test
-    @Order(10)
     void dockerReachesTheServerBehindNat() {
         assertThat(ok("docker", "--host", SERVER, "info", "--format", "{{.Name}}"))
                 .isEqualTo(SERVER + "\n");
@@ -173,13 +166,12 @@ class AcrossSitesIT extends CloudClusterContract {
 
     @Test
     @Tag("full")
-    @Order(15)
     void theMonitorWorksAcrossSites() throws Exception {
         theMonitorReadsEveryNodeAndLetsOnlyTheOperatorIn();
     }
 
     @Test
-    @Order(21)
+    @UsesItUp
     void aServerThatIsTakenOutOfTheFileKeepsNothingOfTheCluster() throws Exception {
         assertThat(onServer(BELTS_THINGS))
                 .contains("belt-sites", "belt_guard", " table ", "lookup");

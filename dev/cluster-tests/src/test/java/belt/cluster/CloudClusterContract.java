@@ -11,24 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
-/// What holds for every cluster that `belt up` makes with default options at the fake clouds. The steps build on each
-/// other; a subclass adds its own from 10 to 19, and from 21 to 29 those that change the nodes.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-abstract class CloudClusterContract {
+/// What holds for every cluster that `belt up` makes with default options at the fake clouds.
+abstract class CloudClusterContract extends SharedCluster {
     /// The region that belt takes by default.
     static final String EC2_REGION = "us-east-1";
 
@@ -39,18 +28,11 @@ abstract class CloudClusterContract {
     private static final Pattern NODE = Pattern.compile("on node (\\S+)");
     private static final String TEN_MB = "10000000";
 
+    @SuppressWarnings("NullAway.Init") // set by make
     CloudBed bed;
-    Operator operator;
-    private HostState before;
 
-    /// The cluster no longer exists when the report of a failed run is read.
-    @RegisterExtension
-    final AfterTestExecutionCallback portrait =
-            context -> {
-                if (context.getExecutionException().isPresent()) {
-                    portray();
-                }
-            };
+    /// The host with the clouds, without machines; null while there are no clouds.
+    private @Nullable HostState withClouds;
 
     /// The keys `provider` and `machines` of the cluster's file.
     abstract String machines() throws IOException, InterruptedException;
@@ -75,26 +57,25 @@ abstract class CloudClusterContract {
         operator.file("belt.yaml", "cluster: sky\ncompose: compose.yaml\n" + keys);
     }
 
-    @BeforeAll
-    void comesUpFromOneFile(@TempDir Path folder) throws IOException, InterruptedException {
-        Needs.assumeMet();
-        Needs.assumeProgram("tcpdump");
-        bed = CloudBed.start(Operator.CLONE, folder.resolve("disks"));
-        operator = new Operator(Operator.CLONE, folder).with(bed.environment());
+    @Override
+    List<String> programs() {
+        return List.of("tcpdump", "wg", "wireguard-go");
+    }
+
+    @Override
+    void make() throws IOException, InterruptedException {
+        bed = CloudBed.start(Operator.CLONE, operator.folder().resolve("disks"));
+        operator = operator.with(bed.environment());
         String machines = machines();
         for (String name : List.of("compose.yaml", "probe.py")) {
-            Files.copy(Path.of("src/test/resources/probe", name), folder.resolve(name));
+            Files.copy(Path.of("src/test/resources/probe", name), operator.folder().resolve(name));
         }
-        before = HostState.now();
-        try {
-            triesBadFiles();
-            describe(machines);
-            ok("up", "-y", "--accept-risk", "cost", "belt.yaml");
-            joiners().forEach(this::joinsByItself);
-        } catch (AssertionError e) {
-            portray();
-            throw e;
-        }
+        withClouds = HostState.now();
+        triesBadFiles();
+        describe(machines);
+        ok("up", "-y", "--accept-risk", "cost", "belt.yaml");
+        joiners().forEach(this::joinsByItself);
+        meshIsWhole();
     }
 
     /// There is no registry: the image `hello` is copied.
@@ -107,7 +88,6 @@ abstract class CloudClusterContract {
     }
 
     @Test
-    @Order(1)
     void everyNodeLeadsToEveryTask() throws Exception {
         meshIsWhole();
     }
@@ -119,7 +99,7 @@ abstract class CloudClusterContract {
     }
 
     private void leadsToEveryTask(String node) throws InterruptedException {
-        becomes(
+        Operator.becomes(
                 "the tasks that answer through " + node,
                 () -> tasksThrough(node),
                 Set.copyOf(nodes()));
@@ -141,7 +121,6 @@ abstract class CloudClusterContract {
     }
 
     @Test
-    @Order(2)
     void tasksSeeTheClientsAddress() {
         for (String node : publicNodes()) {
             String pages =
@@ -158,7 +137,6 @@ abstract class CloudClusterContract {
     }
 
     @Test
-    @Order(3)
     void tasksOfEveryPairOfNodesTalkByTcpAndUdp() throws Exception {
         everyPairSays("hello");
     }
@@ -170,14 +148,13 @@ abstract class CloudClusterContract {
     }
 
     private void reachesEveryTask(String node, String text) throws InterruptedException {
-        becomes(
+        Operator.becomes(
                 "the tasks that " + node + "'s reaches",
                 () -> probe(node, "pairs " + text),
                 "tcp %1$s\nudp %1$s".formatted(all()));
     }
 
     @Test
-    @Order(4)
     void tenMegabytesPassAVirtualAddressToEveryTaskAndBack() {
         for (String node : List.of(nodes().getFirst(), WORKER)) {
             assertThat(probe(node, "spread tcp probe " + TEN_MB + " " + nodes().size()))
@@ -187,13 +164,11 @@ abstract class CloudClusterContract {
     }
 
     @Test
-    @Order(5)
     void tenMegabytesPassAPublishedPortToEveryTaskAndBack() {
         assertThat(fromOutside("tcp", WORKER, TEN_MB)).isEqualTo(all());
     }
 
     @Test
-    @Order(6)
     void aPublishedUdpPortAnswersOutside() {
         for (String node : publicNodes()) {
             assertThat(fromOutside("udp", node, "512")).as("through " + node).isEqualTo(all());
@@ -202,20 +177,17 @@ abstract class CloudClusterContract {
 
     /// Without the firewall the machine would answer at once, if only to refuse.
     @Test
-    @Order(6)
     void theFirewallKeepsTheMembersPortsFromTheOperator() {
         String knock = "timeout 2 bash -c '</dev/tcp/%s/7946'".formatted(address(WORKER));
         assertThat(shell(knock).code()).as("timeout's exit status").isEqualTo(124);
     }
 
     @Test
-    @Order(7)
     void theDoctorFindsNothing() {
         ok("doctor");
     }
 
     @Test
-    @Order(8)
     void hasNothingToDoTheSecondTime() {
         assertThat(ok("up", "-y", "belt.yaml")).startsWith("nothing to do");
     }
@@ -261,7 +233,7 @@ abstract class CloudClusterContract {
                 .isEqualTo(28);
         String ask =
                 "sudo docker exec $(sudo docker ps -q -f name=monitor_grafana) busybox wget -qO- 'http://prometheus:9090/api/v1/query?query=sum(up)'";
-        becomes(
+        Operator.becomes(
                 "the nodes that Prometheus reads",
                 () ->
                         belt("ssh", WORKER, "--", ask)
@@ -273,18 +245,29 @@ abstract class CloudClusterContract {
     }
 
     @Test
-    @Order(20)
+    @Order(Order.DEFAULT + 1) // the others need not wait for tasks that move
     void aWorkerServesAgainAfterAStopAndAStart() throws Exception {
         ok("stop", "-y", WORKER);
         ok("start", "-y", WORKER);
-        leadsToEveryTask(WORKER);
+        meshIsWhole();
         reachesEveryTask(WORKER, "again");
         ok("doctor");
     }
 
-    @Test
-    @Order(30)
-    void downLeavesNothing() throws Exception {
+    @Override
+    void remove() throws InterruptedException {
+        HostState before = withClouds;
+        withClouds = null;
+        if (before != null) {
+            try {
+                downLeavesNothing(before);
+            } finally {
+                bed.close();
+            }
+        }
+    }
+
+    private void downLeavesNothing(HostState before) throws InterruptedException {
         ok("down", "-y", "--accept-risk", "data-loss", "belt.yaml");
         assertThat(bed.ec2().guests()).isEmpty();
         assertThat(bed.ec2().keysAndGroups(EC2_REGION)).containsExactly("default");
@@ -293,7 +276,7 @@ abstract class CloudClusterContract {
         assertThat(bed.ocean().firewalls()).isEmpty();
         assertThat(bed.ocean().tags()).isEmpty();
         assertThat(operator.folder().resolve(".belt/sky")).doesNotExist();
-        becomes(
+        Operator.becomes(
                 "what is left on this host",
                 () -> leftOnHost(HostState.leftSince(before)),
                 Set.of());
@@ -302,13 +285,6 @@ abstract class CloudClusterContract {
     /// Those of the new things on this host that should be gone.
     Set<String> leftOnHost(Set<String> things) {
         return things;
-    }
-
-    @AfterAll
-    void removesTheClouds() throws InterruptedException {
-        if (bed != null) {
-            bed.close();
-        }
     }
 
     /// Runs `probe.py` in a node's task.
@@ -340,17 +316,6 @@ abstract class CloudClusterContract {
         return String.join(" ", nodes());
     }
 
-    /// Like {@link Operator#eventually}, but a failure shows the last value.
-    static <T> void becomes(String what, Supplier<T> look, T wanted) throws InterruptedException {
-        var seen = new ArrayList<T>();
-        try {
-            Operator.eventually(what, () -> seen.add(look.get()) && seen.getLast().equals(wanted));
-        } catch (AssertionError e) {
-            assertThat(seen).as(what).last().isEqualTo(wanted);
-            throw e;
-        }
-    }
-
     String ok(String... words) {
         return belt(words).succeeds().out();
     }
@@ -376,11 +341,13 @@ abstract class CloudClusterContract {
         }
     }
 
-    private void portray() throws InterruptedException {
-        System.err.println(operator.portrait(List.of()));
-        System.err.println(
-                bed.askAll(
-                        "hostname; cat /etc/belt/beltd.yaml; ip -br addr; wg 2>&1; tail -n 10 /var/log/belt/join.log;"
-                                + " journalctl --no-pager -o cat -n 40 -u beltd"));
+    @Override
+    String portrait() throws InterruptedException {
+        return withClouds == null
+                ? ""
+                : operator.portrait(List.of())
+                        + bed.askAll(
+                                "hostname; cat /etc/belt/beltd.yaml; ip -br addr; wg 2>&1; tail -n 10 /var/log/belt/join.log;"
+                                        + " journalctl --no-pager -o cat -n 40 -u beltd");
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.cloud.Capture;
 import java.util.List;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +31,6 @@ class DigitalOceanIT extends CloudClusterContract {
     }
 
     @Test
-    @Order(10)
     void membersUseOnlyTheVpc() throws Exception {
         try (Capture outside = bed.captureBetweenSites();
                 Capture inside = bed.captureInside(bed.ocean().guests().getFirst())) {
@@ -44,14 +42,13 @@ class DigitalOceanIT extends CloudClusterContract {
     }
 
     @Test
-    @Order(10)
     void aNodeThatJoinedByItselfAnswersWithoutACertificate() {
         answersTheOperator("joiner1");
         assertThat(operator.folder().resolve(".belt/sky/certs/server/joiner1.pem")).doesNotExist();
     }
 
     @Test
-    @Order(15)
+    @UsesItUp
     void theMonitorWorksBehindTheFirewall() throws Exception {
         theMonitorReadsEveryNodeAndLetsOnlyTheOperatorIn();
     }

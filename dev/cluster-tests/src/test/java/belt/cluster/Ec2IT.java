@@ -31,14 +31,12 @@ class Ec2IT extends CloudClusterContract {
     }
 
     @Test
-    @Order(10)
     void tasksHaveJumboFrames() {
         assertThat(probe(WORKER, "mtu")).isEqualTo("8951");
     }
 
     /// The answer to a task with a published port passes two routers.
     @Test
-    @Order(10)
     void theMetadataServiceIsAskedForThreeHops() {
         assertThat(bed.ec2().liveInstances(EC2_REGION))
                 .hasSize(3)
@@ -49,7 +47,7 @@ class Ec2IT extends CloudClusterContract {
 
     /// The workers follow without being told: they know its private address.
     @Test
-    @Order(11)
+    @Order(Order.DEFAULT + 1) // the others need not wait for tasks that move
     void theManagerComesBackWithAnotherPublicAddress() throws Exception {
         String first = address("manager1");
         ok("stop", "-y", "--accept-risk", "lose-quorum", "manager1");
@@ -59,21 +57,19 @@ class Ec2IT extends CloudClusterContract {
     }
 
     @Test
-    @Order(10)
     void aNodeThatJoinedByItselfAnswersWithoutACertificate() {
         answersTheOperator("joiner1");
         assertThat(operator.folder().resolve(".belt/sky/certs/server/joiner1.pem")).doesNotExist();
     }
 
     @Test
-    @Order(15)
+    @UsesItUp
     void theMonitorWorksBehindTheFirewall() throws Exception {
         theMonitorReadsEveryNodeAndLetsOnlyTheOperatorIn();
     }
 
     /// The service takes connections at another port.
     @Test
-    @Order(10)
     void aUdpPortWithoutAListenerIsExplained() {
         Operator.Result way = belt("net", "explain", "9001/udp");
         assertThat(way.code()).as(way.out() + way.err()).isEqualTo(1);
