@@ -131,6 +131,7 @@ class NodeCommandsTest {
         world.api().manager(2, true);
         run.belt(1, "docker", "node", "ls");
         assertThat(run.err).doesNotContain("no manager");
+        run.belt(0, "start", "node3"); // a stopped machine is not asked
         run.belt(0, "active", "node3");
         run.belt(1, "docker", "node", "ls");
         assertThat(run.err).contains("node3 is no manager, node2 is: belt active node2");
