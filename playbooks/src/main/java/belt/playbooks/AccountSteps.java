@@ -60,12 +60,12 @@ record AccountSteps(NodeConnection node, Actor actor) {
                 cat >"$t" && chmod %2$04o "$t" && mv -f "$t" %1$s || { c=$?; rm -f "$t"; exit $c; }
                 """
                         .formatted(quote(path), mode);
-        require(step, node.run(actor.command(script, content).within(SEND)));
+        require(step, node.run(actor.command(script, content).allowing(SEND)));
     }
 
     private void script(Step step, String script) throws InterruptedException {
         Duration limit = step instanceof Step.Exec exec ? exec.limit() : SHORT;
-        require(step, node.run(actor.command(script).within(limit)));
+        require(step, node.run(actor.command(script).allowing(limit)));
     }
 
     private void require(Step step, ExecResult done) {

@@ -113,7 +113,7 @@ record FileFetch(Arguments args, String node) {
                 MessageDigest digest = algorithm();
                 ExecResult done;
                 try (var out = new DigestOutputStream(Files.newOutputStream(fresh), digest)) {
-                    RemoteCommand read = actor.look("cat " + quote(fetch.source())).within(LIMIT);
+                    RemoteCommand read = actor.look("cat " + quote(fetch.source())).allowing(LIMIT);
                     done = node.run(read.writing(out, errors));
                 }
                 if (!done.ok()) {

@@ -6,6 +6,7 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.StopRequest;
 import belt.provision.ssh.ExecResult;
+import belt.provision.ssh.Patience;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.Condition;
@@ -95,10 +96,11 @@ record LocalNode(Path folder, Map<String, String> environment, boolean root)
                         collect(process.getInputStream(), sinks == null ? null : sinks.stdout());
                 FutureTask<String> stderr =
                         collect(process.getErrorStream(), sinks == null ? null : sinks.stderr());
-                boolean ended =
-                        process.waitFor(command.timeout().toMillis(), TimeUnit.MILLISECONDS);
+                RemoteCommand.Limit limit = command.limit();
+                Duration time = limit.fixed() ? limit.time() : Patience.USUAL.atLeast(limit.time());
+                boolean ended = process.waitFor(time.toMillis(), TimeUnit.MILLISECONDS);
                 if (!ended) {
-                    return new ExecResult(TIMED_OUT, null, "", "timed out", command.timeout());
+                    return new ExecResult(TIMED_OUT, null, "", "timed out", time);
                 }
                 return new ExecResult(
                         process.exitValue(),

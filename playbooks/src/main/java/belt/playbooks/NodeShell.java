@@ -4,6 +4,7 @@ import static belt.core.ShellWords.quote;
 
 import belt.core.BeltException;
 import belt.core.RandomId;
+import belt.provision.ssh.CommandWatchdog;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.RemoteProcess;
@@ -81,7 +82,8 @@ final class NodeShell {
     /// Runs scripts, each in a shell below this one, until one fails. Before each, `#` and its index are printed.
     ///
     /// @return empty if another task uses this shell
-    Optional<ExecResult> run(List<String> scripts, Duration limit) throws InterruptedException {
+    Optional<ExecResult> run(List<String> scripts, CommandWatchdog watchdog)
+            throws InterruptedException {
         if (!lock.tryLock()) {
             return Optional.empty();
         }
@@ -90,8 +92,8 @@ final class NodeShell {
             CompletableFuture<String> out = stdout.next();
             CompletableFuture<String> err = stderr.next();
             feed.send(text(scripts));
-            String errors = err.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-            String printed = out.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            String errors = await(err, watchdog);
+            String printed = await(out, watchdog);
             int at = printed.lastIndexOf('\n');
             return Optional.of(
                     new ExecResult(
@@ -100,21 +102,26 @@ final class NodeShell {
                             printed.substring(0, at),
                             errors.substring(0, errors.lastIndexOf('\n')),
                             Duration.ofNanos(System.nanoTime() - began)));
-        } catch (TimeoutException e) {
-            process.close();
-            throw new BeltException.OperationFailed(
-                    PlaybookProblem.TASK_FAILED,
-                    "belt's own script took longer than " + limit.toSeconds() + " s and was ended",
-                    e);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof BeltException problem
                     ? problem
                     : new BeltException.Bug("belt's shell on a node failed", e);
-        } catch (InterruptedException e) {
+        } catch (BeltException | InterruptedException e) {
             process.close();
             throw e;
         } finally {
             lock.unlock();
+        }
+    }
+
+    private static String await(CompletableFuture<String> answer, CommandWatchdog watchdog)
+            throws InterruptedException, ExecutionException {
+        while (true) {
+            try {
+                return answer.get(CommandWatchdog.LOOK.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (TimeoutException _) {
+                watchdog.check();
+            }
         }
     }
 

@@ -27,7 +27,7 @@ final class SshNode implements NodeConnection {
     /// What a shell prints before the first script.
     private static final String FIRST = "#0\n";
 
-    private static final Duration SCRIPTS = Duration.ofMinutes(5);
+    private static final Duration SCRIPTS = Duration.ofMinutes(2);
 
     /// One as the login account and one as root; the lock of this map is held while one is opened, and during a login.
     private final Map<Boolean, NodeShell> shells = new HashMap<>();
@@ -105,7 +105,9 @@ final class SshNode implements NodeConnection {
     public ExecResult look(RemoteCommand command) throws InterruptedException {
         ExecResult result =
                 shell(command.asRoot())
-                        .run(List.of(command.script()), command.timeout())
+                        .run(
+                                List.of(command.script()),
+                                session().watchdog(command.to("read its state")))
                         .orElse(null);
         return result == null
                 ? session().run(command)
@@ -140,7 +142,16 @@ final class SshNode implements NodeConnection {
                             .flatMap(Optional::stream)
                             .toList();
             Optional<ExecResult> result =
-                    scripts.isEmpty() ? Optional.empty() : shell(true).run(scripts, SCRIPTS);
+                    scripts.isEmpty()
+                            ? Optional.empty()
+                            : shell(true)
+                                    .run(
+                                            scripts,
+                                            session()
+                                                    .watchdog(
+                                                            RemoteCommand.of(scripts.getFirst())
+                                                                    .to(steps.get(at).summary())
+                                                                    .allowing(SCRIPTS)));
             if (result.isEmpty()) {
                 carryOut(steps.get(at), stop);
                 at++;

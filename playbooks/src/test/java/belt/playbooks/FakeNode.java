@@ -96,7 +96,7 @@ final class FakeNode implements NodeConnection {
             return new ExecResult(0, null, known, "", Duration.ZERO);
         }
         ran.add((command.asRoot() ? "# " : "$ ") + script);
-        limits.add(command.timeout());
+        limits.add(command.limit().time());
         return answer(script);
     }
 

@@ -8,19 +8,29 @@ import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// Waits until a machine's first boot is over. A cloud's machine accepts logins long before cloud-init has ended, which
 /// may still install packages, write files and restart daemons (docker/machine 4675).
 final class BootWait {
     private static final Duration LOOK = Duration.ofSeconds(15);
-    private static final int NOT_YET = 124; // timeout(1)'s exit code
 
-    /// cloud-init that systemd did not start never reports its end, so it is not queried there.
+    /// The exit codes of timeout(1): coreutils', busybox's.
+    private static final Set<Integer> NOT_YET = Set.of(124, 143);
+
+    /// The exit code of `cloud-init status` for a boot that succeeded with warnings.
+    private static final int WARNINGS = 2;
+
+    /// cloud-init that systemd did not start never reports its end, so it is not queried there. Once it is
+    /// over the query has no limit: on a slow machine Python alone takes longer to start.
     private static final String SCRIPT =
             """
             [ -e /run/cloud-init/result.json ] || [ -d /run/systemd/system ] || exit 0
             command -v cloud-init >/dev/null 2>&1 || exit 0
+            if [ -e /run/cloud-init/result.json ] || [ -e /run/cloud-init/disabled ]; then
+                exec cloud-init status --wait 2>&1
+            fi
             timeout %d cloud-init status --wait 2>&1
             """
                     .formatted(LOOK.toSeconds());
@@ -34,7 +44,7 @@ final class BootWait {
     }
 
     /// @param onWaiting receives what it is waiting for
-    /// @return a note for the operator if cloud-init ended with errors. The machine may be usable anyway
+    /// @return a note for the operator if cloud-init ended with errors or warnings. The machine may be usable anyway
     /// @throws BeltException.StillRunning if the boot is not complete at the deadline
     Optional<String> await(Deadline deadline, Consumer<String> onWaiting)
             throws InterruptedException {
@@ -42,19 +52,9 @@ final class BootWait {
         while (true) {
             stop.check();
             ExecResult result =
-                    session.run(
-                            RemoteCommand.of(SCRIPT)
-                                    .root()
-                                    .within(LOOK.plus(Duration.ofSeconds(45))));
-            if (result.ok()) {
-                return Optional.empty();
-            }
-            if (result.exitCode() != NOT_YET) {
-                String said = String.join(" ", result.lastLines(1));
-                return Optional.of(
-                        "cloud-init ended with errors ("
-                                + (said.isBlank() ? result.describe() : said.strip())
-                                + "): cloud-init status --long on the machine says more");
+                    session.run(RemoteCommand.of(SCRIPT).root().to("hear from cloud-init"));
+            if (!NOT_YET.contains(result.exitCode())) {
+                return note(result);
             }
             long seconds = Duration.ofNanos(System.nanoTime() - began).toSeconds();
             if (deadline.passed()) {
@@ -67,5 +67,19 @@ final class BootWait {
             }
             onWaiting.accept("waiting for cloud-init (" + seconds + " s)");
         }
+    }
+
+    static Optional<String> note(ExecResult status) {
+        if (status.ok()) {
+            return Optional.empty();
+        }
+        String said = String.join(" ", status.lastLines(1));
+        return Optional.of(
+                "cloud-init "
+                        + (status.exitCode() == WARNINGS
+                                ? "finished with warnings ("
+                                : "ended with errors (")
+                        + (said.isBlank() ? status.describe() : said.strip())
+                        + "): cloud-init status --long on the machine says more");
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 /// @param ping the path of its health check
 /// @param systemd whether systemd supervises it
 record NodeDaemon(String unit, String name, List<String> sockets, String ping, boolean systemd) {
-    /// How long it may make no progress before it answers.
+    /// After this time without progress it counts as hanging.
     private static final Duration STANDSTILL = Duration.ofSeconds(90);
 
     static NodeDaemon engine(boolean systemd) {
@@ -72,11 +72,13 @@ record NodeDaemon(String unit, String name, List<String> sockets, String ping, b
     }
 
     /// Whole seconds of processor time: they grow for a working process on a busy host, too, but not for a hanging one.
+    /// Nor does one hang that waits for a processor or a disk.
     private static final String SIGNS =
             """
             cpu=$(sed 's/^.*) //' "/proc/$p/stat" 2>/dev/null | awk '{print int(($12 + $13) / 100)}')
             echo "$p"
-            echo "$cpu $log"
+            busy=$(grep -qs ') [RD] ' "/proc/$p"/task/*/stat && date +%s)
+            echo "$cpu $log $busy"
             """;
 
     private String evidence() {

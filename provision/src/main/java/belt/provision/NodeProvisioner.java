@@ -251,10 +251,15 @@ public final class NodeProvisioner {
             SshSession session, NodePlan.Promise promise, Listener listener, StopRequest stop)
             throws InterruptedException {
         String node = session.target().node();
+        var first =
+                new Step.WaitFor(
+                        promise.until().condition(),
+                        promise.until().limit(),
+                        promise.cure().isPresent());
         try {
             runner.run(
                     session,
-                    new Plan(node, List.of(promise.until()), List.of()),
+                    new Plan(node, List.of(first), List.of()),
                     event -> {
                         if (event.state() == StepEvent.State.PROGRESS) {
                             listener.onEvent().accept(event);

@@ -68,7 +68,8 @@ public final class EngineMove {
             session.require(
                     "take the addresses out of " + FILE,
                     RemoteCommand.of(List.of("sh", "-c", EDIT, "sh", FILE)).root());
-            session.require("restart the engine", RemoteCommand.of(RESTART).root().within(LONGEST));
+            session.require(
+                    "restart the engine", RemoteCommand.of(RESTART).root().allowing(LONGEST));
             return true;
         }
     }

@@ -8,6 +8,7 @@ import belt.operations.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.sshconfig.SshConfig;
 import belt.provision.ssh.Logins;
+import belt.provision.ssh.Patience;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SudoPasswords;
 import belt.provision.ssh.connect.SshTarget;
@@ -87,8 +88,13 @@ public final class ClusterSsh {
                 .map(Path::of)
                 .filter(Files::exists)
                 .ifPresent(socket -> identities.add(new SshIdentity.Agent(socket)));
+        var patience =
+                new Patience(
+                        invocation.limits().timeout(),
+                        invocation.out()::say,
+                        invocation.interrupts());
         return new SshClient(
-                new SshClient.Settings(identities, knownHosts(), firstContact, CONNECT),
+                new SshClient.Settings(identities, knownHosts(), firstContact, CONNECT, patience),
                 new RunningLogins(
                         logins(machines, identities),
                         machines.stream().filter(StoppedMachines::isRecorded).toList(),

@@ -9,8 +9,6 @@ import belt.provision.ssh.SshSession;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +16,6 @@ import java.util.stream.Collectors;
 
 /// Reads {@link HostFacts} by one small POSIX shell script, as root, in one round trip.
 public final class FactsReader {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final InstantSource clock;
 
@@ -48,16 +45,14 @@ public final class FactsReader {
 
     /// @throws BeltException.OperationFailed if the machine's output cannot be parsed
     public HostFacts read(SshSession session, Request request) throws InterruptedException {
-        Instant before = clock.instant();
+
         ExecResult result =
                 session.require(
                         "read its facts",
-                        RemoteCommand.of(script(request, session.target().user()))
-                                .root()
-                                .within(LIMIT));
-        Instant between = before.plus(Duration.between(before, clock.instant()).dividedBy(2));
+                        RemoteCommand.of(script(request, session.target().user())).root());
         try {
-            return FactsParser.parse(result.stdout(), between);
+            // the script reads the clock last, however long it has taken
+            return FactsParser.parse(result.stdout(), clock.instant());
         } catch (IllegalArgumentException e) {
             throw new BeltException.OperationFailed(
                     ProvisionProblem.FACTS_UNREADABLE,

@@ -37,7 +37,6 @@ public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
     private static final int OWN_COPIES = 4;
     private static final int TRIES = 2;
     private static final Duration PATIENCE = Duration.ofSeconds(15);
-    private static final Duration LONGEST = Duration.ofMinutes(30);
 
     private final SshClient client;
     private final int machines;
@@ -134,7 +133,7 @@ public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
                 session.run(
                         RemoteCommand.of(PassingScripts.fetch(path, bundle.sha256()))
                                 .root()
-                                .within(LONGEST)
+                                .to("get the node bundle from a neighbour")
                                 .reading(
                                         new ByteArrayInputStream(
                                                 input.getBytes(StandardCharsets.US_ASCII)))

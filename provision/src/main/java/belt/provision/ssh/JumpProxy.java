@@ -38,7 +38,7 @@ final class JumpProxy implements Proxy {
         direct.setOutputStream(inbox.sink());
         in = connectProgress.watch(inbox.source());
         out = direct.getOutputStream();
-        direct.connect(timeoutMillis);
+        direct.connect((int) connectProgress.timeout().toMillis());
         channel = direct;
         connectProgress.reached(ConnectStage.BANNER);
     }

@@ -74,7 +74,6 @@ final class MarkedOutput extends OutputStream {
         }
         if (from < end) {
             out.write(bytes, from, end - from);
-            NonClosingStream.letOthersRun();
         }
     }
 

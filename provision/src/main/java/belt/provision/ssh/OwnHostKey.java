@@ -67,7 +67,9 @@ public final class OwnHostKey {
         if (shown.exitCode() != 0) {
             return Optional.of(unchanged(shown));
         }
-        if (!Deadline.in(RELOAD).await(LOOK, () -> shows(client, target, own))) {
+        // a server that never reloads must not cost the whole timeout: wait by the speed just seen
+        if (!Deadline.in(RELOAD.plus(made.took().plus(shown.took()).multipliedBy(10)))
+                .await(LOOK, () -> shows(client, target, own))) {
             return Optional.of("its SSH server shows its new host key when it is restarted");
         }
         client.knownHosts().succeed(target, session.hostKey(), own);

@@ -4,7 +4,6 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Secret;
 import belt.core.ShellWords;
-import belt.provision.ssh.connect.SshProblem;
 import com.jcraft.jsch.ChannelExec;
 import com.jcraft.jsch.JSchException;
 import java.io.IOException;
@@ -35,6 +34,7 @@ public final class RemoteProcess implements AutoCloseable {
     private final @Nullable BoundedCapture stderr;
     private final @Nullable SudoDialog sudo;
     private final OutputStream errors;
+    private final CommandWatchdog watchdog;
     private final long began = System.nanoTime();
 
     private RemoteProcess(
@@ -45,7 +45,9 @@ public final class RemoteProcess implements AutoCloseable {
             @Nullable BoundedCapture stdout,
             @Nullable BoundedCapture stderr,
             @Nullable SudoDialog sudo,
-            OutputStream errors) {
+            OutputStream errors,
+            CommandWatchdog watchdog) {
+        this.watchdog = watchdog;
         this.session = session;
         this.command = command;
         this.channel = channel;
@@ -74,10 +76,11 @@ public final class RemoteProcess implements AutoCloseable {
         RemoteCommand.Sinks sinks = command.sinks();
         BoundedCapture out = sinks == null ? new BoundedCapture(CAPTURE) : null;
         BoundedCapture err = sinks == null ? new BoundedCapture(CAPTURE) : null;
+        CommandWatchdog watchdog = session.watchdog(command);
         var output =
                 new MarkedOutput(
                         wrapper.mark(),
-                        out == null ? sinks(sinks).stdout() : out,
+                        watchdog.watch(out == null ? sinks(sinks).stdout() : out),
                         dialog == null ? () -> {} : dialog::over);
         ChannelExec channel;
         try {
@@ -85,17 +88,18 @@ public final class RemoteProcess implements AutoCloseable {
         } catch (JSchException e) {
             throw session.lost("cannot start a command", e);
         }
-        OutputStream sink = err == null ? sinks(sinks).stderr() : err;
-        OutputStream errors = dialog == null ? new NonClosingStream(sink) : dialog.errors(sink);
+        OutputStream sink = watchdog.watch(err == null ? sinks(sinks).stderr() : err);
+        OutputStream errors = dialog == null ? sink : dialog.errors(sink);
         var process =
-                new RemoteProcess(session, command, channel, output, out, err, dialog, errors);
+                new RemoteProcess(
+                        session, command, channel, output, out, err, dialog, errors, watchdog);
         try {
             channel.setCommand(wrapper.commandLine());
             channel.setOutputStream(output);
             channel.setErrStream(errors, false);
             InputStream in = dialog == null ? command.stdin() : dialog.input(command.stdin());
             if (in != null) {
-                channel.setInputStream(in);
+                channel.setInputStream(watchdog.watch(in));
             }
             // opened before connect(): JSch sends no end of file for a stream that was never set
             OutputStream stdin = in == null ? channel.getOutputStream() : null;
@@ -132,33 +136,15 @@ public final class RemoteProcess implements AutoCloseable {
     /// @throws InterruptedException if the caller was interrupted; the command was killed
     public ExecResult await() throws InterruptedException {
         try {
-            Deadline deadline = Deadline.in(command.timeout());
-            if (!output.awaitEnd(command.timeout().toMillis())
-                    || !Deadline.in(max(deadline.left(), CLOSE_WAIT))
-                            .await(POLL, channel::isClosed)) {
-                end();
-                throw new BeltException.OperationFailed(
-                        SshProblem.COMMAND_TIMEOUT,
-                        session.target().node()
-                                + ": a command took longer than "
-                                + command.timeout().toSeconds()
-                                + " s and was ended: "
-                                + firstLine());
+            while (!output.awaitEnd(CommandWatchdog.LOOK.toMillis())
+                    || !Deadline.in(CommandWatchdog.LOOK).await(POLL, channel::isClosed)) {
+                watchdog.check();
             }
-            return result();
-        } catch (InterruptedException e) {
+        } catch (BeltException | InterruptedException e) {
             end();
             throw e;
         }
-    }
-
-    private static Duration max(Duration a, Duration b) {
-        return a.compareTo(b) > 0 ? a : b;
-    }
-
-    private String firstLine() {
-        String line = command.script().strip().lines().findFirst().orElse("");
-        return line.length() > 80 ? line.substring(0, 80) + "…" : line;
+        return result();
     }
 
     private ExecResult result() {

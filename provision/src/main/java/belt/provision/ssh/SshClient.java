@@ -36,7 +36,12 @@ public final class SshClient {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
     private static final Duration LOOK = Duration.ofMillis(100);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
-    private static final int MAX_ATTEMPTS = 3;
+
+    /// How many times the time for a connection a greeting may take: the kernel accepts, but a new process greets.
+    private static final int GREETING = 3;
+
+    /// By then sshd has ended a login itself (sshd_config(5), LoginGraceTime), so silence means that the machine is gone.
+    private static final Duration LOGIN = Duration.ofMinutes(2);
 
     /// sshd since OpenSSH 9.8 adds a penalty of five seconds to an address for each refused login, and drops its
     /// connections once more than 15 s have accumulated (sshd_config(5), PerSourcePenalties).
@@ -47,12 +52,22 @@ public final class SshClient {
     /// @param identities the identities to try, in this order
     /// @param knownHosts the pinned host keys
     /// @param firstContact decides about hosts without a pinned key
-    /// @param connectTimeout time-out of each connection stage
+    /// @param connectTimeout how long a port may take to accept a connection
+    /// @param patience with a machine that has answered
     public record Settings(
             List<SshIdentity> identities,
             KnownHosts knownHosts,
             FirstContact firstContact,
-            Duration connectTimeout) {
+            Duration connectTimeout,
+            Patience patience) {
+        public Settings(
+                List<SshIdentity> identities,
+                KnownHosts knownHosts,
+                FirstContact firstContact,
+                Duration connectTimeout) {
+            this(identities, knownHosts, firstContact, connectTimeout, Patience.USUAL);
+        }
+
         public Settings {
             identities = List.copyOf(identities);
         }
@@ -221,16 +236,15 @@ public final class SshClient {
                         target, settings.knownHosts(), settings.firstContact(), connectProgress);
         OfferedKeys offered = identities(logins.identities(target)).offer(connectProgress);
         Session session = prepare(target, jump, connectProgress, keys, offered);
-        int millis = (int) settings.connectTimeout().toMillis();
         var task =
                 new FutureTask<Void>(() -> {
-                    session.connect(millis);
+                    session.connect(0); // awaitAttempt limits it
                     return null;
                 });
         Thread worker = Thread.ofVirtual().name("ssh-connect-" + target.node()).start(task);
         try {
-            awaitAttempt(task, connectProgress);
-            return new SshSession(session, target, jump, sudoPasswords);
+            awaitAttempt(target, task, connectProgress);
+            return new SshSession(session, target, jump, sudoPasswords, settings.patience());
         } catch (ExecutionException | TimeoutException e) {
             session.disconnect();
             worker.interrupt();
@@ -257,16 +271,37 @@ public final class SshClient {
         }
     }
 
-    private void awaitAttempt(FutureTask<Void> task, ConnectProgress connectProgress)
+    private void awaitAttempt(
+            SshTarget target, FutureTask<Void> task, ConnectProgress connectProgress)
             throws InterruptedException, ExecutionException, TimeoutException {
+        Duration round = settings.connectTimeout();
+        Patience patience = settings.patience();
+        Duration waited = Duration.ZERO;
         while (true) {
-            Duration limit = settings.connectTimeout().multipliedBy(MAX_ATTEMPTS);
             try {
-                task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+                task.get(round.toMillis(), TimeUnit.MILLISECONDS);
                 return;
             } catch (TimeoutException e) {
-                if (!connectProgress.asking()) {
+                if (connectProgress.asking()) {
+                    continue;
+                }
+                waited = waited.plus(round);
+                ConnectStage stage = connectProgress.connectStage();
+                boolean greeted = stage.compareTo(ConnectStage.BANNER) > 0;
+                if (waited.compareTo(greeted ? LOGIN : round.multipliedBy(GREETING)) >= 0
+                        || waited.compareTo(patience.atLeast(Patience.LEAST)) >= 0) {
                     throw e;
+                }
+                patience.stop().check();
+                if (greeted) {
+                    patience.onSlow()
+                            .accept(
+                                    target.node()
+                                            + ": still "
+                                            + stage.doing()
+                                            + " ("
+                                            + waited.toSeconds()
+                                            + " s)");
                 }
             }
         }

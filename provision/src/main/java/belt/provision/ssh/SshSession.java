@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
@@ -28,13 +27,13 @@ public final class SshSession implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SshSession.class);
     private static final int CHANNELS = 8;
-    private static final Duration SUDO = Duration.ofSeconds(20);
 
     private final Session session;
     private final SshTarget target;
     private final JumpHosts.@Nullable Lease jump;
     private final Semaphore channels = new Semaphore(CHANNELS);
     private final SudoPasswords passwords;
+    private final Patience patience;
 
     /// Held while it is found out how commands become root.
     private final ReentrantLock becoming = new ReentrantLock();
@@ -46,16 +45,27 @@ public final class SshSession implements AutoCloseable {
             Session session,
             SshTarget target,
             JumpHosts.@Nullable Lease jump,
-            SudoPasswords passwords) {
+            SudoPasswords passwords,
+            Patience patience) {
         this.session = session;
         this.target = target;
         this.jump = jump;
         this.passwords = passwords;
+        this.patience = patience;
     }
 
     /// The target of this connection.
     public SshTarget target() {
         return target;
+    }
+
+    public Patience patience() {
+        return patience;
+    }
+
+    /// Begins the wait for a command on this machine.
+    public CommandWatchdog watchdog(RemoteCommand command) {
+        return new CommandWatchdog(target.node(), command, patience, System::nanoTime);
     }
 
     /// Whether the connection is open, as far as known: the loss of a machine is detected after 30 s.
@@ -85,7 +95,7 @@ public final class SshSession implements AutoCloseable {
     /// @param purpose its purpose, to follow "node: cannot "
     /// @throws BeltException.OperationFailed if the code is not 0; its last lines are the detail
     public ExecResult require(String purpose, RemoteCommand command) throws InterruptedException {
-        ExecResult result = run(command);
+        ExecResult result = run(command.to(purpose));
         if (!result.ok()) {
             throw new BeltException.OperationFailed(
                             SshProblem.COMMAND_FAILED,
@@ -146,7 +156,7 @@ public final class SshSession implements AutoCloseable {
     }
 
     private void trySudo(@Nullable Secret password) throws InterruptedException {
-        var command = RemoteCommand.of("true").root().within(SUDO);
+        var command = RemoteCommand.of("true").root().to("become root");
         try (RemoteProcess process = RemoteProcess.start(this, command, password)) {
             ExecResult result = process.await();
             if (!result.ok()) {
@@ -273,11 +283,7 @@ public final class SshSession implements AutoCloseable {
 
     /// Runs a short command even if all channels are in use: sshd allows two more than belt uses.
     ExecResult runBeside(boolean asRoot, String script) throws InterruptedException {
-        return runBeside(asRoot, script, Duration.ofSeconds(10));
-    }
-
-    ExecResult runBeside(boolean asRoot, String script, Duration time) throws InterruptedException {
-        var command = new RemoteCommand(script, asRoot, time, null, null);
+        RemoteCommand command = asRoot ? RemoteCommand.of(script).root() : RemoteCommand.of(script);
         try (RemoteProcess process = RemoteProcess.start(this, command)) {
             return process.await();
         }

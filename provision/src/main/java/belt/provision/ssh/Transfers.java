@@ -13,13 +13,11 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.function.LongConsumer;
 
 /// Transfers files by SFTP. Root writes beside the target and renames; another account writes into a folder in its
 /// home, from where root moves the file. One object serves one transfer.
 final class Transfers {
-    private static final Duration HASHING = Duration.ofMinutes(5);
 
     private final SshSession session;
     private volatile boolean cancelled;
@@ -54,7 +52,7 @@ final class Transfers {
                         + "why=$({ head -c 65536 /dev/zero >\"$f\"; } 2>&1) || echo \"${why##*: }\"\n"
                         + "rm -f \"$f\" "
                         + ShellWords.quote(folder + fresh);
-        String reason = session.runBeside(false, script, HASHING).stdout().strip();
+        String reason = session.runBeside(false, script).stdout().strip();
         return reason.isEmpty()
                 ? failure
                 : new BeltException.OperationFailed(
@@ -141,7 +139,7 @@ final class Transfers {
         } else {
             script.append("mv -f ").append(f).append(' ').append(ShellWords.quote(upload.path()));
         }
-        ExecResult result = session.runBeside(true, script.toString(), HASHING);
+        ExecResult result = session.runBeside(true, script.toString());
         if (result.exitCode() == 66) {
             throw new BeltException.OperationFailed(
                     SshProblem.CHECKSUM_MISMATCH,

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,7 +40,6 @@ public final class BundleUpdates implements AutoCloseable {
     private static final String CLASS_CACHE = "lib/beltd.aot";
 
     private static final Logger LOG = LoggerFactory.getLogger(BundleUpdates.class);
-    private static final Duration HASHING = Duration.ofMinutes(5);
     private static final String PLAIN = "[A-Za-z0-9._+/@$-]+";
 
     private final Map<String, List<Part>> contents = new ConcurrentHashMap<>();
@@ -84,7 +82,7 @@ public final class BundleUpdates implements AutoCloseable {
                                                 + quote(NodePaths.BUNDLES + "/" + base)
                                                 + " && find . -type f -exec sha256sum {} +")
                                 .root()
-                                .within(HASHING));
+                                .to("compare its node bundle"));
         var files = new HashMap<String, String>();
         if (result.ok()) {
             result.stdout()

@@ -6,6 +6,7 @@ import belt.core.ShellWords;
 import belt.core.StopRequest;
 import belt.provision.ProvisionProblem;
 import belt.provision.ssh.ExecResult;
+import belt.provision.ssh.Patience;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.RemoteStream;
 import belt.provision.ssh.SshSession;
@@ -19,7 +20,9 @@ import java.util.function.Consumer;
 final class ConditionWaiter {
     private static final Duration PAUSE = Duration.ofMillis(150);
     private static final Duration ANSWER = Duration.ofSeconds(5);
-    private static final int LOOKS_BETWEEN_CHECKS = 10;
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(3);
+    private static final Duration LONGEST_ANSWER = Duration.ofSeconds(60);
+    private static final int PAUSES_BETWEEN_CHECKS = 10;
 
     private final SshSession session;
     private final StopRequest stop;
@@ -30,25 +33,37 @@ final class ConditionWaiter {
     }
 
     void await(Step.WaitFor step, Consumer<String> onProgress) throws InterruptedException {
-        var startupWatchdog = new StartupWatchdog(step.limit(), System::nanoTime);
-        boolean holds = holds(step.condition());
-        for (int look = 1; !holds && !startupWatchdog.over(); look++) {
-            if (look % LOOKS_BETWEEN_CHECKS == 0) {
-                startupWatchdog.seen(signs(step));
+        Duration timeout =
+                step.condition() instanceof Condition.Ping
+                        ? session.patience().atLeast(Patience.LEAST)
+                        : step.limit();
+        var watchdog = new StartupWatchdog(step, timeout, System::nanoTime);
+        Deadline check = Deadline.in(PAUSE.multipliedBy(PAUSES_BETWEEN_CHECKS));
+        // a slow machine gets more time for an answer, and fewer questions: they take its processor
+        while (!holds(
+                step.condition(),
+                between(ANSWER, watchdog.waited().dividedBy(4), LONGEST_ANSWER))) {
+            Duration pause = between(PAUSE, watchdog.waited().dividedBy(40), LONGEST_PAUSE);
+            if (check.passed()) {
+                watchdog.seen(signs(step));
                 onProgress.accept("not yet");
+                check = Deadline.in(pause.multipliedBy(PAUSES_BETWEEN_CHECKS));
             }
+            if (watchdog.over()) {
+                throw failed(step, watchdog.why());
+            }
+            Deadline.in(pause).await(PAUSE, stop::requested);
             stop.check();
-            Deadline.in(PAUSE).await(PAUSE, stop::requested);
-            holds = holds(step.condition());
-        }
-        if (!holds) {
-            throw failed(step, startupWatchdog.why());
         }
     }
 
-    private boolean holds(Condition condition) throws InterruptedException {
+    private static Duration between(Duration least, Duration time, Duration most) {
+        return Duration.ofMillis(Math.clamp(time.toMillis(), least.toMillis(), most.toMillis()));
+    }
+
+    private boolean holds(Condition condition, Duration answer) throws InterruptedException {
         return switch (condition) {
-            case Condition.Ping ping -> ping(ping);
+            case Condition.Ping ping -> ping(ping, answer);
             case Condition.Port(String host, int port) -> session.reaches(host, port);
             case Condition.PathState(String path, boolean present) ->
                     run((present ? "" : "! ") + "test -e " + ShellWords.quote(path));
@@ -57,12 +72,13 @@ final class ConditionWaiter {
 
     /// Root connects through SSH's own forwarding, which needs no program on the machine. Another account may have
     /// joined the socket's group only now, unknown to its open session: then the file's existence has to suffice.
-    private boolean ping(Condition.Ping ping) throws InterruptedException {
+    private boolean ping(Condition.Ping ping, Duration answer) throws InterruptedException {
         if (!session.target().isRoot()) {
-            return run(pingScript(ping));
+            return run(pingScript(ping, answer));
         }
         for (String socket : ping.sockets()) {
             try (RemoteStream stream = session.openSocket(socket)) {
+                stream.readLimit().accept(answer);
                 return answersWell(stream, ping.path());
             } catch (BeltException e) {
                 if (e.code() != SshProblem.SOCKET_REFUSED) {
@@ -73,10 +89,10 @@ final class ConditionWaiter {
         return false;
     }
 
-    private static String pingScript(Condition.Ping ping) {
+    private static String pingScript(Condition.Ping ping, Duration answer) {
         var script = new StringBuilder("if command -v curl >/dev/null; then\n");
         for (String socket : ping.sockets()) {
-            script.append("curl -fs -m 5 --unix-socket ")
+            script.append("curl -fs -m " + answer.toSeconds() + " --unix-socket ")
                     .append(ShellWords.quote(socket))
                     .append(" http://belt")
                     .append(ping.path())
@@ -90,7 +106,6 @@ final class ConditionWaiter {
     }
 
     private static boolean answersWell(RemoteStream stream, String path) {
-        Thread watchdog = Thread.ofVirtual().start(() -> closeLater(stream));
         try {
             stream.output()
                     .write(
@@ -101,18 +116,6 @@ final class ConditionWaiter {
             return new String(head, StandardCharsets.US_ASCII).matches("HTTP/1\\.[01] 200");
         } catch (IOException e) {
             return false;
-        } finally {
-            watchdog.interrupt();
-        }
-    }
-
-    /// A daemon that accepts a connection without answering must not block longer than belt's own time-out.
-    private static void closeLater(RemoteStream stream) {
-        try {
-            Deadline.in(ANSWER).await(ANSWER, () -> false);
-            stream.close();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // it has answered
         }
     }
 
@@ -121,7 +124,7 @@ final class ConditionWaiter {
     }
 
     private ExecResult ask(String script) throws InterruptedException {
-        return session.run(RemoteCommand.of(script).root().within(Duration.ofSeconds(30)));
+        return session.run(RemoteCommand.of(script).root());
     }
 
     /// The daemon's signs of progress; constant if it reports none.

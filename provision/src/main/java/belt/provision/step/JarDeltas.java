@@ -10,7 +10,6 @@ import belt.provision.ssh.SshSession;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -24,8 +23,6 @@ final class JarDeltas {
     /// The group is the name without its version.
     private static final Pattern OWN_JAR =
             Pattern.compile("(?:.*/)?lib/(belt[a-z-]*)-[0-9][^/]*\\.jar");
-
-    private static final Duration READING = Duration.ofMinutes(1);
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, Optional<JarDelta>> deltas = new HashMap<>();
@@ -77,7 +74,7 @@ final class JarDeltas {
                 session.run(
                         RemoteCommand.of("head -c 8388608 " + quote(NodePaths.BUNDLES + "/" + path))
                                 .root()
-                                .within(READING)
+                                .to("compare its node bundle")
                                 .writing(content, OutputStream.nullOutputStream()));
         return result.ok() ? Optional.of(content.toByteArray()) : Optional.empty();
     }

@@ -3,21 +3,25 @@ package belt.provision.step;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/// Decides how long to wait for a daemon: as long as its start makes progress, at most {@link #LONGEST}. On a busy host
-/// that takes minutes, and killing it would only start it over. A daemon that is restarted makes no progress.
+/// Decides how long to wait for a daemon: until the timeout, unless it is seen to fail. On a busy host a start takes
+/// minutes, and killing it would only start it over.
 final class StartupWatchdog {
-    static final Duration LONGEST = Duration.ofMinutes(10);
+    private static final int RESTARTS = 3;
 
+    private final Duration timeout;
+    private final boolean curable;
     private final Duration standstill;
     private final LongSupplier nanoTime;
     private final long began;
     private long since;
+    private int restarts;
     private String process = "";
     private String work = "";
 
-    /// @param standstill the longest time without progress
-    StartupWatchdog(Duration standstill, LongSupplier nanoTime) {
-        this.standstill = standstill;
+    StartupWatchdog(Step.WaitFor step, Duration timeout, LongSupplier nanoTime) {
+        this.timeout = timeout;
+        this.curable = step.curable();
+        this.standstill = step.limit();
         this.nanoTime = nanoTime;
         this.began = nanoTime.getAsLong();
         this.since = began;
@@ -30,31 +34,45 @@ final class StartupWatchdog {
         int end = signs.indexOf('\n');
         String shown = end < 0 ? signs : signs.substring(0, end);
         String now = end < 0 ? "" : signs.substring(end);
-        if (process.isEmpty() || process.equals("0")) { // it has no process before it is started
-            process = shown;
-        } else if (shown.equals(process) && !now.equals(work)) {
+        if (shown.isEmpty() || shown.equals("0")) {
+            return; // it has no process before it is started
+        }
+        if (!shown.equals(process)) {
+            restarts += process.isEmpty() ? 0 : 1;
+        } else if (!now.equals(work)) {
             since = nanoTime.getAsLong();
         }
+        process = shown;
         work = now;
     }
 
+    Duration waited() {
+        return Duration.ofNanos(nanoTime.getAsLong() - began);
+    }
+
     boolean over() {
-        return stands() || (moved() && passed(began, LONGEST));
+        return crashes() || (curable && passed(since, standstill)) || passed(began, timeout);
     }
 
     /// Why the wait was given up.
     String why() {
-        return stands()
-                ? (moved() ? "no headway for " : "nothing after ") + standstill.toSeconds() + " s"
-                : "still starting after " + LONGEST.toMinutes() + " minutes";
+        if (crashes()) {
+            return "its daemon ends again and again";
+        }
+        if (since == began) {
+            return "nothing after "
+                    + (passed(began, timeout) ? timeout : standstill).toSeconds()
+                    + " s";
+        }
+        return passed(since, standstill)
+                ? "no headway for "
+                        + Duration.ofNanos(nanoTime.getAsLong() - since).toSeconds()
+                        + " s"
+                : "still starting after the --timeout of " + timeout.toSeconds() + " s";
     }
 
-    private boolean moved() {
-        return since != began;
-    }
-
-    private boolean stands() {
-        return passed(since, standstill);
+    private boolean crashes() {
+        return restarts >= RESTARTS && passed(began, standstill);
     }
 
     private boolean passed(long from, Duration time) {

@@ -178,6 +178,7 @@ public sealed interface Step {
     /// A shell script as root, for changes without a step of their own.
     ///
     /// @param purpose an infinitive without "to"
+    /// @param limit how long it may be silent even if `--timeout` is shorter
     record Exec(String purpose, String script, Duration limit) implements Step {
         @Override
         public String summary() {
@@ -186,7 +187,14 @@ public sealed interface Step {
     }
 
     /// Waits until a condition holds.
-    record WaitFor(Condition condition, Duration limit) implements Step {
+    ///
+    /// @param limit how long. A daemon has until `--timeout`; this is the time after which its state is judged
+    /// @param curable whether a daemon that hangs for `limit` is given up, because it is restarted then
+    record WaitFor(Condition condition, Duration limit, boolean curable) implements Step {
+        public WaitFor(Condition condition, Duration limit) {
+            this(condition, limit, false);
+        }
+
         @Override
         public String summary() {
             return "wait for " + condition.describe();

@@ -5,9 +5,11 @@ import belt.core.StopRequest;
 import belt.provision.NodePaths;
 import belt.provision.ProvisionProblem;
 import belt.provision.ssh.ExecResult;
+import belt.provision.ssh.Patience;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
 import belt.provision.ssh.Upload;
+import belt.provision.ssh.connect.SshProblem;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,8 +26,11 @@ import org.jspecify.annotations.Nullable;
 /// Executes a plan over a session, step by step. An interrupted run is resumed by reading the facts and planning again:
 /// every step may be repeated. One object serves any number of machines concurrently.
 public final class StepRunner {
-    private static final Duration USUAL = Duration.ofMinutes(2);
-    private static final Duration TIMEOUT = Duration.ofMinutes(30);
+    private static final Duration USUAL = Patience.LEAST;
+
+    /// A package manager that is killed leaves a broken system.
+    private static final Duration PACKAGES = Duration.ofMinutes(30);
+
     private static final int TAIL = 5;
     private static final String READ_ONLY = "read-only ";
 
@@ -75,11 +80,12 @@ public final class StepRunner {
     /// Many programs, and SFTP always, report a full or read-only file system as no more than a failure.
     private static BeltException explained(SshSession session, Step step, BeltException problem)
             throws InterruptedException {
-        if (!(problem instanceof BeltException.OperationFailed)) {
+        if (!(problem instanceof BeltException.OperationFailed)
+                || problem.code() == SshProblem.COMMAND_TIMEOUT) {
             return problem;
         }
         List<String> lines =
-                session.run(RemoteCommand.of(StepScripts.WRITABLE).root().within(USUAL))
+                session.run(RemoteCommand.of(StepScripts.WRITABLE).root())
                         .stdout()
                         .lines()
                         .toList();
@@ -118,12 +124,12 @@ public final class StepRunner {
         switch (step) {
             case Step.Hostname s -> script(session, s, StepScripts.hostname(s), USUAL, reporter);
             case Step.InstallPackages s ->
-                    script(session, s, StepScripts.install(s), TIMEOUT, reporter);
+                    script(session, s, StepScripts.install(s), PACKAGES, reporter);
             case Step.InstallNetworkTools s -> {
                 return installNetworkTools(session, s, reporter);
             }
             case Step.RemovePackages s ->
-                    script(session, s, StepScripts.remove(s), TIMEOUT, reporter);
+                    script(session, s, StepScripts.remove(s), PACKAGES, reporter);
             case Step.Directory s -> script(session, s, StepScripts.directory(s), USUAL, reporter);
             case Step.WriteFile s -> write(session, s.path(), s.content(), s.mode());
             case Step.WriteSecret s -> write(session, s.path(), s.content().reveal(), s.mode());
@@ -150,7 +156,7 @@ public final class StepRunner {
             throws InterruptedException {
         var install = new Step.InstallPackages(step.manager(), step.packages(), false);
         try {
-            script(session, step, StepScripts.install(install), TIMEOUT, reporter);
+            script(session, step, StepScripts.install(install), PACKAGES, reporter);
             return List.of();
         } catch (BeltException.OperationFailed e) {
             return List.of(
@@ -166,7 +172,12 @@ public final class StepRunner {
             throws InterruptedException {
         var tail = new LineTail(TAIL, reporter::progress);
         ExecResult result =
-                session.run(RemoteCommand.of(script).root().within(limit).writing(tail, tail));
+                session.run(
+                        RemoteCommand.of(script)
+                                .root()
+                                .to(step.summary())
+                                .allowing(limit)
+                                .writing(tail, tail));
         check(session, step, result, tail.lines());
     }
 
@@ -219,7 +230,7 @@ public final class StepRunner {
                 session.run(
                         RemoteCommand.of(StepScripts.unpack(step, archive))
                                 .root()
-                                .within(TIMEOUT)
+                                .to(step.summary())
                                 .reading(copies)
                                 .writing(tail, tail));
         check(session, step, result, tail.lines());
@@ -269,7 +280,7 @@ public final class StepRunner {
                     session.run(
                             RemoteCommand.of(StepScripts.load(step))
                                     .root()
-                                    .within(TIMEOUT)
+                                    .to(step.summary())
                                     .reading(in));
             check(session, step, result, result.lastLines(TAIL));
         } catch (IOException e) {

@@ -3,12 +3,20 @@ package belt.provision.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StartupWatchdogTest {
     private Duration now = Duration.ofSeconds(7);
-    private final StartupWatchdog startupWatchdog =
-            new StartupWatchdog(Duration.ofSeconds(90), () -> now.toNanos());
+    private StartupWatchdog startupWatchdog = watchdog(true);
+
+    private StartupWatchdog watchdog(boolean curable) {
+        var ping = new Condition.Ping(List.of("/run/d.sock"), "/", "", "");
+        return new StartupWatchdog(
+                new Step.WaitFor(ping, Duration.ofSeconds(90), curable),
+                Duration.ofMinutes(30),
+                () -> now.toNanos());
+    }
 
     private void after(int seconds, String signs) {
         now = now.plusSeconds(seconds);
@@ -31,20 +39,39 @@ class StartupWatchdogTest {
 
     @Test
     void aDaemonThatIsStartedAgainAndAgainMakesNone() {
+        startupWatchdog = watchdog(false);
         for (int pid = 1; pid <= 9; pid++) {
             after(10, pid + "\n1 " + pid);
         }
         assertThat(startupWatchdog.over()).isTrue();
-        assertThat(startupWatchdog.why()).isEqualTo("nothing after 90 s");
+        assertThat(startupWatchdog.why()).isEqualTo("its daemon ends again and again");
     }
 
     @Test
     void doesNotWaitForEver() {
-        for (int second = 0; second < 600; second += 10) {
+        for (int second = 0; second < 1800; second += 10) {
             assertThat(startupWatchdog.over()).isFalse();
             after(10, "4711\n" + second);
         }
         assertThat(startupWatchdog.over()).isTrue();
-        assertThat(startupWatchdog.why()).isEqualTo("still starting after 10 minutes");
+        assertThat(startupWatchdog.why()).isEqualTo("still starting after the --timeout of 1800 s");
+    }
+
+    @Test
+    void onlyTheTimeoutEndsTheWaitForASilentDaemonThatNothingWouldCure() {
+        startupWatchdog = watchdog(false);
+        after(1799, "4711\n0");
+        assertThat(startupWatchdog.over()).isFalse();
+        after(1, "4711\n0");
+        assertThat(startupWatchdog.over()).isTrue();
+    }
+
+    @Test
+    void seesTheProgressOfADaemonThatWasStartedASecondTime() {
+        after(1, "1\n0");
+        after(1, "2\n0");
+        after(80, "2\n1");
+        after(80, "2\n2");
+        assertThat(startupWatchdog.over()).isFalse();
     }
 }

@@ -24,6 +24,11 @@ public final class ConnectProgress implements SocketFactory {
         this.timeout = timeout;
     }
 
+    /// How long a port may take to accept the connection.
+    public Duration timeout() {
+        return timeout;
+    }
+
     public ConnectStage connectStage() {
         return connectStage;
     }
