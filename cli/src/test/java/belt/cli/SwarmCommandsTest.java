@@ -2,8 +2,10 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.client.ClusterClient;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
+import belt.operations.monitor.MonitorStack;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +73,17 @@ class SwarmCommandsTest {
                     () -> !cluster.api().cluster().flag("RootRotationInProgress"));
             run.belt(0, "op", "ls", "-q");
             assertThat(run.out).isEmpty();
+        }
+    }
+
+    @Test
+    void thePasswordForFiguresIsNotInWhatEveryRoleReads() {
+        try (var world = ServedWorld.in(folder, 1)) {
+            ClusterClient api = world.served().nodes().api();
+            api.setClusterLabel("team", "shop");
+            api.setClusterLabel(MonitorStack.PUSH_LABEL, "http://127.0.0.1:1/write?db=a&p=hunter2");
+            assertThat(api.cluster().toString()).contains("hunter2");
+            assertThat(api.info().toString()).contains("shop").doesNotContain("hunter2");
         }
     }
 }

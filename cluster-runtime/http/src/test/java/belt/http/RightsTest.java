@@ -121,6 +121,7 @@ class RightsTest {
         all.add(new Router.Shown("GET", "/containers/x/archive", Permission.DEPLOY));
         all.add(new Router.Shown("GET", "/containers/x/attach/ws", Permission.DEPLOY));
         all.add(new Router.Shown("GET", "/volumes/..%2Fcontainers%2Fx%2Fjson", Permission.ADMIN));
+        all.add(new Router.Shown("GET", "/plugins", Permission.ADMIN));
         all.add(new Router.Shown("POST", "/plugins/pull", Permission.ADMIN));
         all.add(new Router.Shown("GET", "/unheard-of", Permission.ADMIN));
         return all;

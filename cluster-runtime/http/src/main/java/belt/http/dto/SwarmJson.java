@@ -14,17 +14,21 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Writes the cluster object and reads its spec.
 public final class SwarmJson {
+    /// The label with the address of `belt monitor push`, which may have a password.
+    private static final String PUSH_LABEL = "belt.influx-url";
+
     private SwarmJson() {}
 
     /// Writes the members of `ClusterInfo`, and with tokens those of `Swarm`.
     public static void members(JsonWriter o, Cluster cluster, boolean withTokens) {
         MetaJson.members(o, cluster.id().value(), cluster.meta());
-        o.object("Spec", s -> spec(s, cluster.spec()));
+        o.object("Spec", s -> spec(s, withTokens ? cluster.spec() : forEveryRole(cluster.spec())));
         o.object("TLSInfo", t -> tls(t, cluster));
         o.flag("RootRotationInProgress", cluster.rotation() != null);
         o.array("DefaultAddrPool", cluster.addressPool(), JsonWriter::value);
@@ -38,6 +42,12 @@ public final class SwarmJson {
                         t.text("Manager", cluster.managerToken().reveal());
                     });
         }
+    }
+
+    private static ClusterSpec forEveryRole(ClusterSpec spec) {
+        var labels = new HashMap<>(spec.labels());
+        labels.remove(PUSH_LABEL);
+        return spec.withLabels(labels);
     }
 
     /// Writes the members of a spec.
