@@ -28,8 +28,8 @@ public final class CellText {
     /// A cell never breaks the table: control characters become spaces.
     public static String plain(String text) {
         for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) < ' ') {
-                return text.replaceAll("\\p{Cntrl}", " ");
+            if (Character.isISOControl(text.charAt(i))) {
+                return text.replaceAll("\\p{Cc}", " ");
             }
         }
         return text;

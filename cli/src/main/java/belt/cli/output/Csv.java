@@ -1,5 +1,6 @@
 package belt.cli.output;
 
+import belt.cli.term.VisibleText;
 import belt.core.json.Json;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -7,9 +8,15 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /// Comma-separated values as RFC 4180 has them, with a header line.
 final class Csv {
+    private static final Pattern FORMULA = Pattern.compile("\\s*[-=+@]|[\\t\\r]");
+
+    /// Numbers with a sign, and the dash of a cell without a value.
+    private static final Pattern HARMLESS = Pattern.compile("-|[-+]\\d+(\\.\\d+)?([eE][-+]?\\d+)?");
+
     private Csv() {}
 
     /// The view's columns; the members of its data if it has none.
@@ -64,7 +71,13 @@ final class Csv {
     }
 
     private static String join(Collection<String> cells) {
-        return String.join(",", cells.stream().map(Csv::quote).toList());
+        return String.join(",", cells.stream().map(Csv::inert).map(Csv::quote).toList());
+    }
+
+    /// Others have written labels and messages: neither a spreadsheet nor a terminal may run them.
+    private static String inert(String cell) {
+        boolean formula = FORMULA.matcher(cell).lookingAt() && !HARMLESS.matcher(cell).matches();
+        return (formula ? "'" : "") + VisibleText.of(cell);
     }
 
     private static String quote(String cell) {

@@ -1,6 +1,7 @@
 package belt.cli.output;
 
 import belt.cli.term.Tint;
+import belt.cli.term.VisibleText;
 import belt.core.BeltException;
 import belt.core.NameRanges;
 import belt.core.json.Json;
@@ -39,7 +40,7 @@ public final class FailureReport {
     private List<String> lines(BeltException problem) {
         var lines = new ArrayList<String>();
         String code = "[" + problem.code().id() + "]";
-        String first = "belt: " + problem.getMessage();
+        String first = VisibleText.of("belt: " + problem.getMessage());
         int gap = Math.max(2, 78 - CellText.width(first) - code.length());
         lines.add(
                 Tint.BAD.paint("belt:", style.errColours())
@@ -47,13 +48,20 @@ public final class FailureReport {
                         + " ".repeat(gap)
                         + Tint.DIM.paint(code, style.errColours()));
         problem.detail()
-                .ifPresent(detail -> detail.lines().forEach(line -> lines.add(INDENT + line)));
+                .ifPresent(detail ->
+                        detail.lines().forEach(line -> lines.add(INDENT + VisibleText.of(line))));
         if (problem instanceof BeltException.PartlyFailed partly) {
             partly.nodesByReason()
-                    .forEach((reason, nodes) -> lines.add(INDENT + group(nodes) + ": " + reason));
+                    .forEach((reason, nodes) ->
+                            lines.add(INDENT + VisibleText.of(group(nodes) + ": " + reason)));
         }
         String tag = Tint.BOLD.paint("try:", style.errColours());
-        lines.add(tag + "  " + style.recommended(problem.remedy().orElseGet(() -> fixOf(problem))));
+        lines.add(
+                tag
+                        + "  "
+                        + VisibleText.of(
+                                style.recommended(
+                                        problem.remedy().orElseGet(() -> fixOf(problem)))));
         lines.add(
                 Tint.DIM.paint("more:", style.errColours()) + " belt help " + problem.code().id());
         return lines;

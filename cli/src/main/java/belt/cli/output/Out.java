@@ -3,6 +3,7 @@ package belt.cli.output;
 import belt.cli.problem.CliProblem;
 import belt.cli.term.Io;
 import belt.cli.term.Tint;
+import belt.cli.term.VisibleText;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.json.Json;
@@ -51,9 +52,9 @@ public final class Out implements Reporter {
                                 : hint);
     }
 
-    /// Prints a line of results, whatever the format.
+    /// Prints a line of results, whatever the format. A terminal gets no control characters, a program the exact text.
     public void line(String text) {
-        io.out().println(text);
+        io.out().println(io.terminals().out() ? VisibleText.of(text) : text);
     }
 
     /// Prints one of the command's results as a line. In a format for programs the results are one list, which
@@ -153,7 +154,7 @@ public final class Out implements Reporter {
             say(text);
         }
         if (!structured()) {
-            line(text);
+            line(VisibleText.of(text));
         }
     }
 
@@ -185,14 +186,18 @@ public final class Out implements Reporter {
     @Override
     public void say(String text) {
         if (!style.quiet()) {
-            io.err().println(text);
+            io.err().println(VisibleText.of(text));
         }
     }
 
     /// Prints to stderr, even with `-q`.
     @Override
     public void warn(String text) {
-        io.err().println(Tint.NOTICE.paint("notice:", style.errColours()) + " " + text);
+        io.err()
+                .println(
+                        Tint.NOTICE.paint("notice:", style.errColours())
+                                + " "
+                                + VisibleText.of(text));
     }
 
     /// The same, once a run.
@@ -207,13 +212,19 @@ public final class Out implements Reporter {
     @Override
     public void detail(String text) {
         if (style.verbose() > 0) {
-            io.err().println(text);
+            io.err().println(VisibleText.of(text));
         }
     }
 
     /// Prints the one command to try next, after a command that changed something.
     public void next(String command) {
-        say(Tint.DIM.paint("next:", style.errColours()) + " " + style.recommended(command));
+        if (!style.quiet()) {
+            io.err()
+                    .println(
+                            Tint.DIM.paint("next:", style.errColours())
+                                    + " "
+                                    + VisibleText.of(style.recommended(command)));
+        }
     }
 
     /// Whether results are meant for a program: then a command prints nothing else to stdout.
@@ -309,7 +320,7 @@ public final class Out implements Reporter {
         }
         int width = wide ? 0 : io.columns().getAsInt();
         Table.Layout layout = Table.aligned(columns, items, width, style.outColours());
-        layout.lines().forEach(this::line);
+        layout.lines().forEach(io.out()::println);
         if (layout.hidden() > 0) {
             String columnsWord = layout.hidden() == 1 ? " column" : " columns";
             say("… " + layout.hidden() + columnsWord + " hidden, -o wide shows all");

@@ -67,14 +67,14 @@ final class LiveProgress implements Progress {
         Instant now = io.clock().instant();
         String time =
                 Durations.text(new Step(what, firstSeen.getOrDefault(node, now)).lasting(now));
-        String text = pad(node) + " " + what;
+        String text = VisibleText.of(pad(node) + " " + what);
         int gap = Math.max(2, 58 - text.length());
         above.add(tint.paint(mark, colours) + " " + text + " ".repeat(gap) + time);
     }
 
     @Override
     public synchronized void note(String line) {
-        above.add(line);
+        above.add(VisibleText.of(line));
     }
 
     private static String pad(String node) {
@@ -99,7 +99,7 @@ final class LiveProgress implements Progress {
             Duration time = each.getValue().lasting(now);
             String lasting = time.toSeconds() < 2 ? "" : " (" + Durations.text(time) + ")";
             String line = pad(each.getKey()) + " " + each.getValue().what() + lasting;
-            lines.add(SPINNER[frame % SPINNER.length] + " " + cut(line, width - 3));
+            lines.add(SPINNER[frame % SPINNER.length] + " " + cut(VisibleText.of(line), width - 3));
         }
         if (!running.isEmpty()) {
             String total = Durations.text(new Step("", begun).lasting(now));

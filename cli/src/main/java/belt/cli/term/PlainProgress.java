@@ -63,7 +63,7 @@ final class PlainProgress implements Progress {
 
     private void line(String text) {
         lastLine = io.clock().instant();
-        io.err().println(time(lastLine) + " " + text);
+        io.err().println(time(lastLine) + " " + VisibleText.of(text));
     }
 
     /// `10:04:17`, reckoned by hand: time zones cost more to load than the rest of the line.

@@ -102,7 +102,12 @@ public record TerminalPrompt(Io io, boolean yes, List<Risk> accepted) implements
             throw new BeltException.Refused(
                     RequestProblem.CONFIRM, "its name must be typed on a terminal: " + question);
         }
-        String answer = io.screen().ask(io.in(), question + " Type " + name + " to go on: ", true);
+        String answer =
+                io.screen()
+                        .ask(
+                                io.in(),
+                                VisibleText.of(question) + " Type " + name + " to go on: ",
+                                true);
         if (!answer.equals(name)) {
             throw new BeltException.Refused(
                     RequestProblem.CONFIRM, "not confirmed, nothing was changed");
@@ -148,7 +153,7 @@ public record TerminalPrompt(Io io, boolean yes, List<Risk> accepted) implements
     }
 
     private boolean ask(String question, boolean dropTyped) {
-        String answer = io.screen().ask(io.in(), question + " [y/N] ", dropTyped);
+        String answer = io.screen().ask(io.in(), VisibleText.of(question) + " [y/N] ", dropTyped);
         return answer.equalsIgnoreCase("y") || answer.equalsIgnoreCase("yes");
     }
 }

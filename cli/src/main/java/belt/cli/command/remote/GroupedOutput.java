@@ -3,6 +3,7 @@ package belt.cli.command.remote;
 import belt.cli.command.Call;
 import belt.cli.output.View;
 import belt.cli.term.Tint;
+import belt.cli.term.VisibleText;
 import belt.core.NameRanges;
 import belt.core.Words;
 import belt.operations.ssh.CommandOutput;
@@ -45,8 +46,12 @@ final class GroupedOutput {
                 remarks.add("no output");
             }
             String names = Tint.BOLD.paint(NameRanges.of(group.machines()), colours);
-            call.out()
-                    .line(remarks.isEmpty() ? names : names + INDENT + String.join(", ", remarks));
+            call.io()
+                    .out()
+                    .println(
+                            remarks.isEmpty()
+                                    ? names
+                                    : names + INDENT + String.join(", ", remarks));
             text(output.stdout());
             text(output.stderr());
         }

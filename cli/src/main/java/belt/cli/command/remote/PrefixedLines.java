@@ -1,5 +1,6 @@
 package belt.cli.command.remote;
 
+import belt.cli.term.VisibleText;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;

@@ -2,6 +2,7 @@ package belt.cli.command.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.cli.term.VisibleText;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

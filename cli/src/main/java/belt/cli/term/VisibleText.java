@@ -1,11 +1,11 @@
-package belt.cli.command.remote;
+package belt.cli.term;
 
 /// Text of other machines on the operator's terminal, which must not obey it.
-final class VisibleText {
+public final class VisibleText {
     private VisibleText() {}
 
     /// Control characters as `^[`, except line ends and tabs.
-    static String of(String text) {
+    public static String of(String text) {
         StringBuilder visible = null;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
