@@ -297,6 +297,32 @@ class NodeCommandsTest {
         assertThat(run.err).contains("there is no 'ipv5': did you mean ipv4?");
     }
 
+    @Test
+    void aRecordOfNoChangeIsShownAndNotUndone() {
+        run.belt(0, "history");
+        assertThat(run.out).contains("secret word unchanged");
+        run.belt(0, "undo", "--plan");
+        assertThat(run.out).startsWith("~ service web");
+    }
+
+    @Test
+    void theChangeOfSomebodyElseNeedsItsNumber() {
+        run.belt(10, "undo", "-y");
+        assertThat(run.err).contains("by ada", "[history.not-yours]", "belt undo 1");
+        assertThat(world.api().takeChanges()).isEmpty();
+        run.belt(0, "undo", "-y", "1");
+        assertThat(world.api().takeChanges()).containsExactly("POST /services/s1/update");
+    }
+
+    @Test
+    void whatOthersWroteDoesNotSteerTheTerminal() {
+        world.api().loseNode2("a\\u001b[2Jb\\u009b");
+        for (String format : List.of("table", "wide", "csv")) {
+            run.belt(0, "node", "ls", "-o", format);
+            assertThat(run.out + run.err).contains("[2Jb").doesNotContain("\u001b", "\u009b");
+        }
+    }
+
     private String names(String... words) {
         run.belt(0, words);
         return run.out.replace("\n", " ");

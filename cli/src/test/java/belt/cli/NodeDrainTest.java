@@ -62,6 +62,21 @@ class NodeDrainTest {
         });
     }
 
+    @Test
+    void aRunningDrainIsNotUndone(SharedCluster shared) throws Throwable {
+        shared.use(cluster -> {
+            String worker = cluster.workers().getFirst();
+            BeltRun other = cluster.operator();
+            cluster.gate().at(new Change("POST /nodes/ID/update", 2), () -> other.run("undo"));
+            cluster.belt("node drain " + worker);
+            assertThat(other.err).contains("[history.in-progress]");
+            assertThat(cluster.node(worker).availability()).isEqualTo("drain");
+
+            cluster.belt("undo");
+            cluster.assertWhole();
+        });
+    }
+
     @Tag("full")
     @Test
     void tasksWithoutRoomElsewhereComeBack(SharedCluster shared) throws Throwable {

@@ -87,4 +87,16 @@ class StackCommandsTest {
         run.belt(0, "stack", "config");
         assertThat(run.out).isEqualTo("services:\n  api:\n    image: hello\n");
     }
+
+    @Test
+    void aSecondDeploymentIsNoChange() throws IOException {
+        Files.writeString(folder.resolve("word"), "hunter2");
+        Files.writeString(
+                folder.resolve("shop.yaml"),
+                "services: {api: {image: hello, secrets: [word]}}\nsecrets: {word: {file: word}}\n");
+        run.belt(0, "stack", "deploy", "-d", "-c", "shop.yaml", "shop");
+        List<String> first = history();
+        run.belt(0, "stack", "deploy", "-d", "-c", "shop.yaml", "shop");
+        assertThat(history()).contains("create shop_word").isEqualTo(first);
+    }
 }

@@ -108,7 +108,9 @@ public final class CannedApi implements AutoCloseable {
                 "/belt/v1/history",
                 """
                 [{"Number":1,"At":"2026-05-04T10:00:00Z","Author":"ada","Command":"belt service scale web=2","Kind":"service",
-                "ID":"s1","Name":"web","Before":%s,"After":%s}]\
+                "ID":"s1","Name":"web","Before":%s,"After":%s},
+                 {"Number":2,"At":"2026-05-04T10:00:00Z","Author":"ada","Command":"belt stack deploy old","Kind":"secret",
+                  "ID":"f1","Name":"word","Before":{"Name":"word"},"After":{"Name":"word"}}]\
                 """
                         .formatted(spec.replace("\"Replicas\":2", "\"Replicas\":1"), spec));
         answers.put("/belt/v1/backup", "the cluster's state");

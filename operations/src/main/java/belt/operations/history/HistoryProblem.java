@@ -6,6 +6,8 @@ import belt.core.ProblemCode;
 public enum HistoryProblem implements ProblemCode {
     UNKNOWN("history.unknown-change", "Look for its number with belt history"),
     CHANGED_SINCE("history.changed-since", "Undo the later changes first, or change it by hand"),
+    NOT_YOURS("history.not-yours", "Name the change by its number: belt history lists them"),
+    IN_PROGRESS("history.in-progress", "Wait for the operation, or end it with belt op cancel"),
     IRREVERSIBLE("history.irreversible", "Make it again by hand");
 
     private final String id;

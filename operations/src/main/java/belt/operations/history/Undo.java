@@ -10,6 +10,7 @@ import belt.operations.api.ApiChanges;
 import belt.operations.api.SpecDiff;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 public record Undo(HistoryEntry entry) {
     /// A change of the history.
     ///
-    /// @param number 0 for the latest
+    /// @param number 0 for the latest that changed something
     /// @throws BeltException.NotFound if it is not kept
     public static Undo of(List<HistoryEntry> history, long number) {
         return new Undo(
                 history.reversed().stream()
-                        .filter(each -> number == 0 || each.number() == number)
+                        .filter(each -> number == 0 ? changes(each) : each.number() == number)
                         .findFirst()
                         .orElseThrow(() ->
                                 new BeltException.NotFound(
@@ -36,6 +37,11 @@ public record Undo(HistoryEntry entry) {
                                                                 + number
                                                                 + " is not in the history")
                                         .withRemedy("belt history")));
+    }
+
+    /// Older managers also recorded requests that left their object as it was.
+    private static boolean changes(HistoryEntry entry) {
+        return entry.before() == null || !Objects.equals(entry.before(), entry.after());
     }
 
     private String what() {

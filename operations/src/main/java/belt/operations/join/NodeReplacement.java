@@ -38,6 +38,12 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     private static final Set<String> OF_OPERATIONS =
             Set.of(REPLACED_BY, "belt.upgrading", "belt.evacuated", "belt.restarting");
 
+    /// Whether a replacement, a drain or an upgrade of a node has begun and not ended.
+    public static boolean isWorkedOn(NodeSummary node) {
+        return node.spec().textMap("Labels").keySet().stream()
+                .anyMatch(label -> label.equals(REPLACES) || OF_OPERATIONS.contains(label));
+    }
+
     /// The names of the nodes whose place a node has taken.
     ///
     /// @param labels the node's

@@ -84,6 +84,9 @@ final class HistoryLs implements Command {
             return object + past;
         }
         List<String> lines = SpecDiff.lines(before, after);
+        if (lines.isEmpty()) { // the order of a list is no line of a difference
+            return object + (before.equals(after) ? " unchanged" : " changed");
+        }
         boolean one = lines.stream().filter(each -> each.startsWith("  + ")).count() <= 1;
         return one && lines.size() <= 2
                 ? object + ": " + lines.getLast().replaceFirst("^ {2}\\+ ", "").strip()

@@ -8,6 +8,7 @@ import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
 import belt.operations.history.Undo;
+import belt.operations.history.UndoGuard;
 import belt.operations.invocation.RequestProblem;
 import java.util.List;
 
@@ -21,7 +22,7 @@ final class UndoCommand implements Command {
                 .example("belt undo --plan 12", "what it would do for change 12 of belt history")
                 .note(
                         "Refused if the object was changed since (exit code 6), and for removed nodes, secrets and configs (exit code"
-                                + " 10), which the cluster does not keep.");
+                                + " 10), which the cluster does not keep. With -y, the change of somebody else needs its number.");
     }
 
     @Override
@@ -31,6 +32,7 @@ final class UndoCommand implements Command {
             ClusterClient client = apis.manager().client();
             Undo undo = Undo.of(client.history(), number);
             List<String> plan = undo.plan(client);
+            new UndoGuard(call.invocation(), apis, undo.entry()).check(number != 0);
             if (call.planning()) {
                 plan.forEach(call.out()::plan);
                 return Exit.DONE;

@@ -14,6 +14,7 @@ import belt.store.View;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,22 @@ final class Edits {
     ///
     /// @param view before the transaction
     static Optional<Edit> of(View view, List<Action> actions) {
-        return actions.stream().flatMap(each -> of(view, each).stream()).findFirst();
+        return actions.stream()
+                .flatMap(each -> of(view, each).stream())
+                .filter(Edits::changes)
+                .findFirst();
+    }
+
+    /// Each deployment of a stack sends its secrets and configs again, for one.
+    private static boolean changes(Edit edit) {
+        return switch (edit) {
+            case Edit.OfService(_, var before, var after) -> !Objects.equals(before, after);
+            case Edit.OfNode(_, _, var before, var after) -> !Objects.equals(before, after);
+            case Edit.OfNetwork(_, var before, var after) -> !Objects.equals(before, after);
+            case Edit.OfFile(_, _, _, var before, var after) -> !Objects.equals(before, after);
+            case Edit.OfCluster(var before, var after) -> !before.equals(after);
+            case Edit.OfLarge _ -> true;
+        };
     }
 
     private static Optional<Edit> of(View view, Action action) {
@@ -36,16 +52,13 @@ final class Edits {
                                 .map(Service::spec)
                                 .map(Edits::shown)
                                 .orElse(null);
-                ServiceSpec after = shown(service.spec());
-                yield after.equals(before)
-                        ? Optional.empty()
-                        : Optional.of(new Edit.OfService(service.id(), before, after));
+                yield Optional.of(new Edit.OfService(service.id(), before, shown(service.spec())));
             }
             case Action.RemoveService(var id) ->
                     view.service(id).map(each -> new Edit.OfService(id, shown(each.spec()), null));
             case Action.SetNodeSpec(var id, var spec, _) ->
-                    view.node(id).flatMap(each -> node(each, spec));
-            case Action.RemoveNode(var id) -> view.node(id).flatMap(each -> node(each, null));
+                    view.node(id).map(each -> node(each, spec));
+            case Action.RemoveNode(var id) -> view.node(id).map(each -> node(each, null));
             case Action.PutNetwork(var network, _) when !network.spec().ingress() ->
                     Optional.of(
                             new Edit.OfNetwork(
@@ -72,13 +85,10 @@ final class Edits {
     }
 
     /// What belt's commands mark nodes with while they work is nobody's change.
-    private static Optional<Edit> node(Node node, @Nullable NodeSpec after) {
+    private static Edit node(Node node, @Nullable NodeSpec after) {
         NodeSpec before = shown(node.spec());
         NodeSpec shown = after == null ? null : shown(after);
-        return before.equals(shown)
-                ? Optional.empty()
-                : Optional.of(
-                        new Edit.OfNode(node.id(), node.description().hostname(), before, shown));
+        return new Edit.OfNode(node.id(), node.description().hostname(), before, shown);
     }
 
     private static NodeSpec shown(NodeSpec spec) {
@@ -110,9 +120,7 @@ final class Edits {
         if (before == null) {
             return Optional.empty();
         }
-        ClusterSpec was = shown(before.spec());
-        ClusterSpec is = shown(after.spec());
-        return was.equals(is) ? Optional.empty() : Optional.of(new Edit.OfCluster(was, is));
+        return Optional.of(new Edit.OfCluster(shown(before.spec()), shown(after.spec())));
     }
 
     /// Only what it was about.
