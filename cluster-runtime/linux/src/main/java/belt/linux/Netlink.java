@@ -2,14 +2,14 @@ package belt.linux;
 
 import belt.core.BeltException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// A netlink socket to the kernel's netfilter subsystem, in the network namespace of the thread that opened it.
@@ -30,37 +30,12 @@ final class Netlink implements AutoCloseable {
     /// The kernel's replies to a dump are at most half as large.
     private static final int BUFFER = 1 << 16;
 
-    private static final MethodHandle SOCKET =
-            Native.link(
-                    "socket",
-                    FunctionDescriptor.of(
-                            ValueLayout.JAVA_INT,
-                            ValueLayout.JAVA_INT,
-                            ValueLayout.JAVA_INT,
-                            ValueLayout.JAVA_INT));
-    private static final MethodHandle SEND = transfer("send");
-    private static final MethodHandle RECEIVE = transfer("recv");
-
-    private final Arena arena = Arena.ofConfined();
+    private final Arena arena = Arena.ofShared();
     private final MemorySegment buffer = arena.allocate(BUFFER);
     private final int descriptor;
 
     Netlink() {
-        descriptor =
-                check(
-                        Native.call("socket", SOCKET, FAMILY, RAW_CLOSE_ON_EXEC, NETFILTER),
-                        "socket");
-    }
-
-    private static MethodHandle transfer(String name) {
-        return Native.link(
-                name,
-                FunctionDescriptor.of(
-                        ValueLayout.JAVA_LONG,
-                        ValueLayout.JAVA_INT,
-                        ValueLayout.ADDRESS,
-                        ValueLayout.JAVA_LONG,
-                        ValueLayout.JAVA_INT));
+        descriptor = check(Sockets.open(FAMILY, RAW_CLOSE_ON_EXEC, NETFILTER), "socket");
     }
 
     private static int check(int result, String call) {
@@ -83,13 +58,10 @@ final class Netlink implements AutoCloseable {
         message.put(HEADER, (byte) family);
         message.position(HEADER + FILTER_HEADER).put(attributes);
         MemorySegment.copy(message.array(), 0, buffer, ValueLayout.JAVA_BYTE, 0, length);
-        check(Native.call("send", SEND, descriptor, buffer, (long) length, 0), "send");
+        check(Sockets.send(descriptor, buffer.asSlice(0, length), MemorySegment.NULL), "send");
         boolean more = true;
         while (more) {
-            int count =
-                    check(
-                            Native.call("recv", RECEIVE, descriptor, buffer, (long) BUFFER, 0),
-                            "recv");
+            int count = check(Sockets.receive(descriptor, buffer), "recv");
             var all = buffer.asSlice(0, count).asByteBuffer().order(ByteOrder.nativeOrder());
             while (more && all.remaining() >= HEADER) {
                 more = read(all, answers);
@@ -125,14 +97,30 @@ final class Netlink implements AutoCloseable {
     /// Attributes by their type.
     static Map<Integer, ByteBuffer> attributes(ByteBuffer all) {
         var found = new HashMap<Integer, ByteBuffer>();
+        forEach(all, found::put);
+        return found;
+    }
+
+    /// An attribute with a text, in the kernel's format.
+    static byte[] attribute(int type, String text) {
+        byte[] value = (text + '\0').getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(aligned(4 + value.length))
+                .order(ByteOrder.nativeOrder())
+                .putShort((short) (4 + value.length))
+                .putShort((short) type)
+                .put(value)
+                .array();
+    }
+
+    /// Passes on the type and value of each attribute; in a list all have the same type.
+    static void forEach(ByteBuffer all, BiConsumer<Integer, ByteBuffer> each) {
         int at = 0;
         while (at + 4 <= all.limit()) {
             int length = all.getShort(at) & 0xffff;
             int type = all.getShort(at + 2) & 0x3fff;
-            found.put(type, all.slice(at + 4, length - 4).order(ByteOrder.nativeOrder()));
+            each.accept(type, all.slice(at + 4, length - 4).order(ByteOrder.nativeOrder()));
             at += aligned(length);
         }
-        return found;
     }
 
     @Override

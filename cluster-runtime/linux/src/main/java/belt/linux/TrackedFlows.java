@@ -21,6 +21,8 @@ public final class TrackedFlows {
 
     private static final int ORIGINAL = 1;
     private static final int REPLY = 2;
+    private static final int STATUS = 3;
+    private static final int SEEN_REPLY = 2;
     private static final int ADDRESSES = 1;
     private static final int PROTOCOL = 2;
     private static final int PROTOCOL_NUMBER = 1;
@@ -37,10 +39,11 @@ public final class TrackedFlows {
     private TrackedFlows() {}
 
     /// Deletes UDP flows that were redirected to any of the addresses. Otherwise a client that keeps sending from the
-    /// same port would be redirected there forever, since each packet renews the entry.
+    /// same port would be redirected there forever, since each packet renews the entry. So it does with connections
+    /// that have had no reply: the next attempt of their handshake is redirected anew.
     ///
     /// @return the number of deleted flows
-    public static int forgetUdp(Collection<String> addresses) {
+    public static int forget(Collection<String> addresses) {
         Set<InetAddress> gone = parse(addresses);
         try (var kernel = new Netlink()) {
             var found = new ArrayList<Flow>();
@@ -74,7 +77,7 @@ public final class TrackedFlows {
     private static Optional<Flow> turnedTo(Set<InetAddress> gone, Map<Integer, ByteBuffer> flow) {
         ByteBuffer original = flow.get(ORIGINAL);
         ByteBuffer reply = flow.get(REPLY);
-        if (original == null || reply == null || protocol(original) != UDP) {
+        if (original == null || reply == null || (protocol(original) != UDP && isAnswered(flow))) {
             return Optional.empty();
         }
         Optional<InetAddress> server = address(reply, SOURCE);
@@ -90,6 +93,11 @@ public final class TrackedFlows {
                         .put(original.duplicate());
         boolean ipv4 = server.filter(Inet4Address.class::isInstance).isPresent();
         return Optional.of(new Flow(ipv4 ? IPV4 : IPV6, name));
+    }
+
+    private static boolean isAnswered(Map<Integer, ByteBuffer> flow) {
+        ByteBuffer status = flow.get(STATUS);
+        return status == null || (status.order(ByteOrder.BIG_ENDIAN).getInt(0) & SEEN_REPLY) != 0;
     }
 
     private static int protocol(ByteBuffer tuple) {

@@ -26,12 +26,16 @@ import belt.overlay.kernel.TaskNetworks;
 import belt.overlay.kernel.TunnelKeys;
 import belt.overlay.names.NameIndex;
 import belt.overlay.names.NameServer;
+import belt.overlay.peers.PeerWatch;
+import belt.overlay.peers.PingTargets;
 import belt.overlay.table.NetworkTable;
 import belt.overlay.table.NetworkTable.PortKey;
+import belt.overlay.table.Peer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -67,6 +71,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     private final NameServer names;
     private final KernelNetworks kernel;
     private final NodeDiagnosis diagnosis;
+private final PeerWatch peers;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -93,15 +98,18 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
         this.names = new NameServer(index, resolvers, new SplittableRandom());
         this.kernel = new KernelNetworks(host, ports::isOurs, tunnelKeys, new Names());
         this.diagnosis = new NodeDiagnosis(host, kernel);
+this.peers = new PeerWatch(host, this::pingTargets, this::avoid);
         forwarder.onRegained(
                 (port, protocol) -> kernel.recheck(List.of(new PortKey(port, protocol))));
         this.file.read().ifPresent(this::take);
+peers.start();
         planPath();
     }
 
     private final class Names implements NetworkNamespaces.Listener {
         @Override
         public void opened(Network network, NetNamespace namespace) {
+peers.opened(network.id());
             try {
                 names.open(network, namespace);
             } catch (BeltException e) {
@@ -172,6 +180,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
             index.apply(update);
             ports.apply(update, touched, table);
             changed.signalAll();
+peers.changed();
             return kernel.apply(overlays(update));
         } finally {
             lock.unlock();
@@ -358,7 +367,21 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
 
     // ---- paths to other nodes ----
 
-    private void planPath() {
+    private Map<Peer, PingTargets> pingTargets() {
+lock.lock();
+try {
+return PingTargets.of(table, host.address());
+} finally {
+lock.unlock();
+}
+}
+
+private void avoid(Set<Peer> silent) {
+index.avoid(silent);
+kernel.avoid(silent);
+}
+
+private void planPath() {
         timer.after(BETWEEN_PATHS, () -> Thread.ofVirtual().name("try path").start(this::tryPath));
     }
 
@@ -492,7 +515,8 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     @Override
     public void close() {
         save();
-        kernel.close();
+        peers.close();
+kernel.close();
         names.close();
     }
 }

@@ -83,6 +83,10 @@ public record DaemonMetrics(
                         "belt_network_refused",
                         "Networks that the node's kernel does not have as ordered.")
                 .value(networks.refused());
+        text.gauge(
+                        "belt_network_silent_nodes",
+                        "Nodes whose tasks have stopped answering this node.")
+                .value(networks.silentNodes());
         text.counter(
                         "belt_network_path_probes_total",
                         "Pings to tasks on other nodes, one every half minute.")

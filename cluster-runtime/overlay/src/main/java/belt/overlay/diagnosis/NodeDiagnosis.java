@@ -40,6 +40,11 @@ public final class NodeDiagnosis {
         return kernel.refused();
     }
 
+    /// As {@link KernelNetworks#silentNodes}.
+    public long silentNodes() {
+        return kernel.silentNodes();
+    }
+
     public PathWatch paths() {
         return paths;
     }

@@ -41,6 +41,14 @@ record AffectedObjects(
         gateways.addAll(other.gateways);
     }
 
+    /// Adds everything that distributes connections.
+    void addBalancers(NetworkTable table) {
+        table.networks().stream()
+                .flatMap(each -> table.services(each.network().id()).stream())
+                .forEach(each -> services.add(each.key()));
+        table.ports().forEach(port -> ports.add(PortKey.of(port)));
+    }
+
     /// All objects that own entries.
     Stream<Object> owners() {
         return Stream.of(networks, endpoints, services, ports, gateways).flatMap(Set::stream);

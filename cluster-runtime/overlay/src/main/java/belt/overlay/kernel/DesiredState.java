@@ -74,6 +74,7 @@ record DesiredState(NetworkTable table, Host host, PortGuard ports) {
     /// The chains shared by all of a network's services.
     private void network(NetworkDelivery delivery, Map<KernelEntry, String> entries) {
         String place = host.place(delivery.network().id());
+        PingRules.add(place, delivery.network(), entries);
         for (String family : families(delivery)) {
             entries.put(
                     new KernelEntry(place, Kind.CHAIN, family + " pre"),
@@ -144,8 +145,11 @@ record DesiredState(NetworkTable table, Host host, PortGuard ports) {
 
     /// The addresses of a service's endpoints that accept new connections, always in the same order.
     static List<String> serving(NetworkTable table, ServiceKey key, String family) {
-        return table.endpointsOf(key).stream()
-                .filter(Endpoint::serving)
+        return addresses(table.targets(key), family);
+    }
+
+    static List<String> addresses(List<Endpoint> endpoints, String family) {
+        return endpoints.stream()
                 .flatMap(each -> each.addresses().stream())
                 .filter(address -> family(address).equals(family))
                 .sorted()

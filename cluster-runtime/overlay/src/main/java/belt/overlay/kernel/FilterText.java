@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /// Chains and maps in the syntax of nftables. Each rule has a digest of its whole chain as a comment, so that chains
 /// can be compared regardless of how this version of `nft` prints rules.
 final class FilterText {
-    private static final String TABLE = "belt";
+    static final String TABLE = "belt";
     private static final Pattern BLOCK = Pattern.compile("\\s*(table|chain|map|set) (.+) \\{");
     private static final Pattern COMMENT = Pattern.compile("comment \"([0-9a-f]+)\"");
 
@@ -35,6 +35,15 @@ final class FilterText {
                 String target = address + " . inet_proto . inet_service";
                 line(text, "add set" + of + "targets { type " + target + "; }");
                 line(text, "add map" + of + "entry { type ether_addr : mark; }");
+                if (family.equals("ip")) {
+                    line(
+                            text,
+                            "add set"
+                                    + of
+                                    + PingRules.UNANSWERED
+                                    + " "
+                                    + PingRules.UNANSWERED_TYPE);
+                }
             }
         }
         return text.toString();
@@ -142,7 +151,8 @@ final class FilterText {
                 }
             } else if (kind.equals("chain")) {
                 rule(found, new KernelEntry(place, Kind.CHAIN, family + " " + name), line);
-            } else if (line.contains("elements = {") || !elements.isEmpty()) {
+            } else if (!name.equals(PingRules.UNANSWERED) // filled by the kernel
+                    && (line.contains("elements = {") || !elements.isEmpty())) {
                 elements.append(line.strip()).append(' ');
                 if (line.contains("}")) {
                     elements(found, place, family + " " + name + " ", elements.toString());

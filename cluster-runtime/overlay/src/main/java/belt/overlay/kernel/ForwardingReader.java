@@ -85,12 +85,10 @@ final class ForwardingReader {
     private Port port(MeshPort port, Map<KernelEntry, String> wanted) throws InterruptedException {
         PortKey key = PortKey.of(port);
         var targets = new ArrayList<String>();
-        table.ingress()
-                .map(ingress -> new ServiceKey(ingress.network().id(), port.service()))
-                .ifPresent(service ->
-                        DesiredState.serving(table, service, "ip")
-                                .forEach(address -> targets.add(address + ":" + port.target())));
-        port.others().forEach(each -> targets.add(each.address() + ":" + each.port()));
+        NetworkTable.Targets chosen = table.targets(port);
+        DesiredState.addresses(chosen.endpoints(), "ip")
+                .forEach(address -> targets.add(address + ":" + port.target()));
+        chosen.others().forEach(each -> targets.add(each.address() + ":" + each.port()));
         return new Port(
                 port.published(),
                 port.protocol(),

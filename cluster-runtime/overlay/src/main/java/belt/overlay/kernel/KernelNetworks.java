@@ -6,11 +6,13 @@ import belt.core.Backoff;
 import belt.core.BeltException;
 import belt.model.ServiceId;
 import belt.overlay.table.NetworkTable.PortKey;
+import belt.overlay.table.Peer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -44,6 +46,7 @@ public final class KernelNetworks implements TaskNetworks, AutoCloseable {
     private long nextLook = System.nanoTime() + LOOK.toNanos();
     private final LongAdder repaired = new LongAdder();
     private volatile int refused;
+private volatile long silentNodes;
     private volatile boolean closed;
 
     /// @param keys this node's, for encrypted networks
@@ -60,9 +63,26 @@ public final class KernelNetworks implements TaskNetworks, AutoCloseable {
     ///
     /// @return completes when all of it is in force
     public CompletableFuture<Void> apply(NetworkUpdate update) {
-        var done = new CompletableFuture<Void>();
-        queue.add(() -> {
-            state.take(update);
+        return change(() -> state.take(update));
+}
+
+/// Leads new connections past these peers, and to all others again.
+///
+/// @return completes when that is in force
+public CompletableFuture<Void> avoid(Set<Peer> silent) {
+silentNodes = silent.stream().map(Peer::host).distinct().count();
+return change(() -> state.avoid(silent));
+}
+
+/// How many nodes are avoided on at least one network.
+public long silentNodes() {
+return silentNodes;
+}
+
+private CompletableFuture<Void> change(Runnable change) {
+var done = new CompletableFuture<Void>();
+queue.add(() -> {
+change.run();
             waiting.add(done);
         });
         return done;

@@ -8,6 +8,7 @@ import belt.core.BeltException;
 import belt.model.ServiceId;
 import belt.overlay.table.NetworkTable;
 import belt.overlay.table.NetworkTable.PortKey;
+import belt.overlay.table.Peer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -91,6 +92,13 @@ final class KernelState {
         table.apply(update);
         affectedObjects.add(table, update);
         flows.left(before, endpoints());
+    }
+
+    void avoid(Set<Peer> silent) {
+        Map<String, Set<String>> before = flows.targets(table);
+        table.silent(silent);
+        flows.avoided(before, flows.targets(table));
+        affectedObjects.addBalancers(table);
     }
 
     private Map<EndpointKey, Endpoint> endpoints() {

@@ -3,7 +3,6 @@ package belt.overlay.kernel;
 import belt.api.Message.Backend;
 import belt.api.Message.MeshPort;
 import belt.api.Message.NetworkDelivery;
-import belt.api.Message.ServiceKey;
 import belt.model.Network.Subnet;
 import belt.net.Cidr;
 import belt.overlay.kernel.KernelEntry.Kind;
@@ -179,13 +178,13 @@ record MeshRules(NetworkTable table, Host host, NetworkDelivery ingress) {
     }
 
     private List<String> redirections(MeshPort port, String protocol, String family) {
-        var key = new ServiceKey(ingress.network().id(), port.service());
+        NetworkTable.Targets targets = table.targets(port);
         var tasks = new ArrayList<String>();
         var nodes = new ArrayList<String>();
-        for (String address : DesiredState.serving(table, key, family)) {
+        for (String address : DesiredState.addresses(targets.endpoints(), family)) {
             tasks.add(reachable(address) + " . " + port.target());
         }
-        for (Backend each : port.others()) {
+        for (Backend each : targets.others()) {
             if (Cidr.find(each.address()).isEmpty()
                     || !DesiredState.family(each.address()).equals(family)) {
                 continue;

@@ -2,8 +2,12 @@ package belt.overlay.kernel;
 
 import belt.api.Message.Endpoint;
 import belt.api.Message.EndpointKey;
+import belt.api.Message.MeshPort;
+import belt.api.Message.NetworkDelivery;
+import belt.api.Message.NetworkService;
 import belt.core.BeltException;
 import belt.linux.TrackedFlows;
+import belt.overlay.table.NetworkTable;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -11,7 +15,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Former addresses of tasks, to which the kernel may still forward UDP clients.
+/// Addresses of removed or silent tasks, to which the kernel may still forward UDP clients and handshakes.
 final class StaleFlows {
     private static final Logger LOG = LoggerFactory.getLogger(StaleFlows.class);
 
@@ -33,6 +37,37 @@ final class StaleFlows {
         });
     }
 
+    /// Records the addresses that got new connections before, and get none now.
+    ///
+    /// @param before by place, as is `after`
+    void avoided(Map<String, Set<String>> before, Map<String, Set<String>> after) {
+        before.forEach((place, targets) ->
+                targets.stream()
+                        .filter(each -> !after.getOrDefault(place, Set.of()).contains(each))
+                        .forEach(each ->
+                                addresses.computeIfAbsent(place, _ -> new HashSet<>()).add(each)));
+    }
+
+    /// The addresses to which each place redirects new connections.
+    Map<String, Set<String>> targets(NetworkTable table) {
+        var targets = new HashMap<String, Set<String>>();
+        for (NetworkDelivery each : table.networks()) {
+            var here = new HashSet<String>();
+            for (NetworkService service : table.services(each.network().id())) {
+                table.targets(service.key()).forEach(task -> here.addAll(task.addresses()));
+            }
+            targets.put(host.place(each.network().id()), here);
+        }
+        var published = new HashSet<String>();
+        for (MeshPort port : table.ports()) {
+            NetworkTable.Targets chosen = table.targets(port);
+            chosen.endpoints().forEach(task -> published.addAll(task.addresses()));
+            chosen.others().forEach(task -> published.add(task.address()));
+        }
+        targets.put(Host.NODE, published);
+        return targets;
+    }
+
     /// @param places networks on this node
     /// @param ingress the ingress network's place
     void forget(Set<String> places, String ingress) throws InterruptedException {
@@ -40,7 +75,7 @@ final class StaleFlows {
             if (places.contains(each.getKey())) {
                 forget(each.getKey(), each.getValue());
             }
-            if (each.getKey().equals(ingress)) {
+            if (each.getKey().equals(ingress) || each.getKey().equals(Host.NODE)) {
                 forget(Host.NODE, each.getValue());
             }
         }
@@ -49,10 +84,10 @@ final class StaleFlows {
 
     private void forget(String place, Set<String> gone) throws InterruptedException {
         try {
-            int count = host.in(place, () -> TrackedFlows.forgetUdp(gone));
-            LOG.debug("deleted {} UDP flows to removed tasks", count);
+            int count = host.in(place, () -> TrackedFlows.forget(gone));
+            LOG.debug("deleted {} flows to lost tasks", count);
         } catch (BeltException e) {
-            LOG.warn("cannot delete UDP flows to removed tasks: {}", e.getMessage());
+            LOG.warn("cannot delete flows to lost tasks: {}", e.getMessage());
         }
     }
 }

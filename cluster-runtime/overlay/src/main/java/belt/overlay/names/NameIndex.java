@@ -7,6 +7,7 @@ import belt.api.Message.NetworkService;
 import belt.api.Message.NetworkUpdate;
 import belt.api.Message.ServiceKey;
 import belt.overlay.table.NetworkTable;
+import belt.overlay.table.Peer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -53,6 +54,16 @@ public final class NameIndex {
             table.apply(update);
             update.services().forEach(this::add);
             update.endpoints().forEach(this::add);
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    /// Leaves the tasks of these peers out of their services' addresses.
+    public void avoid(Set<Peer> silent) {
+        lock.writeLock().lock();
+        try {
+            table.silent(silent);
         } finally {
             lock.writeLock().unlock();
         }
@@ -208,10 +219,7 @@ public final class NameIndex {
     }
 
     private List<String> serving(ServiceKey key) {
-        return table.endpointsOf(key).stream()
-                .filter(Endpoint::serving)
-                .flatMap(each -> each.addresses().stream())
-                .toList();
+        return table.targets(key).stream().flatMap(each -> each.addresses().stream()).toList();
     }
 
     /// The first name of the task, container or service with an address on a network; empty if there is none.

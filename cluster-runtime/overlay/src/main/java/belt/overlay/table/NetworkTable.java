@@ -1,5 +1,6 @@
 package belt.overlay.table;
 
+import belt.api.Message.Backend;
 import belt.api.Message.Endpoint;
 import belt.api.Message.EndpointKey;
 import belt.api.Message.Gateway;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The networks that this node needs, their endpoints, services and published ports: the sum of all updates. An update
 /// costs only its own size. Not thread-safe.
@@ -37,6 +39,7 @@ public final class NetworkTable {
     private final Map<ServiceId, Map<PortKey, MeshPort>> portsOf = new HashMap<>();
     private final Map<Long, Gateway> gateways = new LinkedHashMap<>();
     private long revision;
+    private Set<Peer> silent = Set.of();
 
     /// Applies an update.
     public void apply(NetworkUpdate update) {
@@ -173,6 +176,43 @@ public final class NetworkTable {
     public Collection<Endpoint> endpointsOf(ServiceKey service) {
         return Collections.unmodifiableCollection(
                 endpointsOf.getOrDefault(service, Map.of()).values());
+    }
+
+    /// Replaces the peers that do not answer this node. They are no part of any update.
+    public void silent(Set<Peer> peers) {
+        silent = Set.copyOf(peers);
+    }
+
+    /// The endpoints of a service that get new connections: those that serve, without those of silent peers unless
+    /// that leaves none.
+    public List<Endpoint> targets(ServiceKey service) {
+        return choose(service, List.of()).endpoints();
+    }
+
+    /// @param endpoints on the ingress network
+    /// @param others of {@link MeshPort#others}
+    public record Targets(List<Endpoint> endpoints, List<Backend> others) {}
+
+    /// The same for a published port.
+    public Targets targets(MeshPort port) {
+        String network = ingress().map(each -> each.network().id()).orElse("");
+        return choose(new ServiceKey(network, port.service()), port.others());
+    }
+
+    private Targets choose(ServiceKey service, List<Backend> others) {
+        var all =
+                new Targets(
+                        endpointsOf(service).stream().filter(Endpoint::serving).toList(), others);
+        if (silent.isEmpty()) {
+            return all;
+        }
+        var heard =
+                new Targets(
+                        all.endpoints().stream()
+                                .filter(each -> !silent.contains(Peer.of(each)))
+                                .toList(),
+                        others.stream().filter(each -> !silent.contains(Peer.of(each))).toList());
+        return heard.endpoints().isEmpty() && heard.others().isEmpty() ? all : heard;
     }
 
     public Collection<NetworkService> services(String network) {

@@ -60,6 +60,11 @@ final class Lab {
         batch(ID + "sw", "link set dev v" + host + " mtu " + mtu);
     }
 
+    /// Disconnects a host from the switch or connects it again; its own link stays up.
+    void plug(String host, boolean in) throws InterruptedException {
+        batch(ID + "sw", "link set dev v" + host + (in ? " master swb" : " nomaster"));
+    }
+
     static String prefix(String name) {
         return ID + name + "-";
     }

@@ -11,14 +11,18 @@ import belt.model.Location;
 import belt.model.Network;
 import belt.model.NetworkSpec;
 import belt.overlay.kernel.TwoSites.Node;
+import belt.overlay.peers.PingTargets;
+import belt.overlay.table.Peer;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -129,6 +133,20 @@ class SitesIT {
         assertOnlyWireGuardLeft(sites.office);
         assertThat(sites.kernel(sites.cloud).reconcile()).isZero();
         assertThat(sites.kernel(sites.office).inspect().differences()).isEmpty();
+    }
+
+    @Test
+    @Tag("full")
+    void aLostSiteIsNoticedThroughTheTunnel() throws Exception {
+        var office = new Peer(SHOP.id(), sites.office.host().address());
+        var targets = Map.of(office, new PingTargets(List.of(IN_CLOUD), List.of(IN_OFFICE)));
+        try (var peers = new WatchedPeers(sites.cloud.host(), sites.kernel(sites.cloud), targets)) {
+            sites.lab.plug("r2", false);
+            peers.awaitAvoided(Set.of(office));
+            sites.lab.plug("r2", true);
+            peers.awaitAvoided(Set.of());
+        }
+        assertOnlyWireGuardLeft(sites.cloud);
     }
 
     @Test

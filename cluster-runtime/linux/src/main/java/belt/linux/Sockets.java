@@ -1,0 +1,54 @@
+package belt.linux;
+
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.nio.ByteBuffer;
+import java.util.StringJoiner;
+
+/// System calls for the kinds of sockets that Java lacks. All return what the C function returns, or `-errno`.
+final class Sockets {
+    private static final ValueLayout INT = ValueLayout.JAVA_INT;
+    private static final ValueLayout SIZE = ValueLayout.JAVA_LONG;
+    private static final ValueLayout POINTER = ValueLayout.ADDRESS;
+
+    private static final MethodHandle SOCKET =
+            Native.link("socket", FunctionDescriptor.of(INT, INT, INT, INT));
+    private static final MethodHandle SET =
+            Native.link("setsockopt", FunctionDescriptor.of(INT, INT, INT, INT, POINTER, INT));
+    private static final MethodHandle SEND =
+            Native.link(
+                    "sendto", FunctionDescriptor.of(SIZE, INT, POINTER, SIZE, INT, POINTER, INT));
+    private static final MethodHandle RECEIVE =
+            Native.link("recv", FunctionDescriptor.of(SIZE, INT, POINTER, SIZE, INT));
+
+    private Sockets() {}
+
+    static int open(int family, int type, int protocol) {
+        return Native.call("socket", SOCKET, family, type, protocol);
+    }
+
+    static int set(int socket, int level, int option, MemorySegment value) {
+        return Native.call("setsockopt", SET, socket, level, option, value, (int) value.byteSize());
+    }
+
+    /// @param to a socket address, or {@link MemorySegment#NULL}
+    static int send(int socket, MemorySegment data, MemorySegment to) {
+        return Native.call(
+                "sendto", SEND, socket, data, data.byteSize(), 0, to, (int) to.byteSize());
+    }
+
+    static int receive(int socket, MemorySegment buffer) {
+        return Native.call("recv", RECEIVE, socket, buffer, buffer.byteSize(), 0);
+    }
+
+    /// The text of four bytes in network order.
+    static String ipv4(ByteBuffer bytes, int at) {
+        var text = new StringJoiner(".");
+        for (int i = 0; i < 4; i++) {
+            text.add(Integer.toString(Byte.toUnsignedInt(bytes.get(at + i))));
+        }
+        return text.toString();
+    }
+}
