@@ -80,21 +80,9 @@ final class ExecController implements Controller, ExecWatch.Watched {
                 return true;
             });
         }
-        boolean reached =
-                Deadline.in(START_TIMEOUT)
-                        .await(
-                                LOOK,
-                                () ->
-                                        folder.reachedProgram()
-                                                || folder.started() && folder.process().isEmpty());
-        if (!reached) {
-            throw new BeltException.OperationFailed(
-                    AgentProblem.EXEC_START,
-                    "the process of "
-                            + work.name()
-                            + " did not start within "
-                            + START_TIMEOUT.toSeconds()
-                            + " s");
+        // a process that lives is on its way, however slow the machine; a stop interrupts this
+        while (!folder.reachedProgram() && folder.process().isPresent()) {
+            Deadline.in(LOOK).pause(LOOK);
         }
         watch.watch(this);
         return observe(0);

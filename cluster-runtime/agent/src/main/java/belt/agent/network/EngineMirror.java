@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -134,13 +134,13 @@ final class EngineMirror {
 
     /// Removes the engine networks whose cluster network the node no longer needs.
     ///
-    /// @param wanted ids of the cluster's networks
+    /// @param wanted whether the node has a network now, which may change while a slow engine answers
     /// @return whether no removal has to be retried
-    boolean prune(Set<String> wanted) throws InterruptedException {
+    boolean prune(Predicate<String> wanted) throws InterruptedException {
         boolean done = true;
         refresh();
         for (var each : List.copyOf(engineIds.entrySet())) {
-            if (wanted.contains(each.getKey())) {
+            if (wanted.test(each.getKey())) {
                 continue;
             }
             done &= remove(each.getKey(), each.getValue());

@@ -44,7 +44,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -231,7 +230,7 @@ peers.changed();
         prunePlanned.set(false);
         boolean done = false;
         try {
-            done = engine == null || engine.prune(networkIds());
+            done = engine == null || engine.prune(this::has);
         } catch (BeltException e) {
             LOG.debug("cannot remove unused engine networks now: {}", e.getMessage());
         } catch (InterruptedException e) {
@@ -243,12 +242,10 @@ peers.changed();
         }
     }
 
-    private Set<String> networkIds() {
-        lock.lock();
-        try {
-            return table.networks().stream()
-                    .map(each -> each.network().id())
-                    .collect(Collectors.toSet());
+    private boolean has(String network) {
+lock.lock();
+try {
+return table.network(network).isPresent();
         } finally {
             lock.unlock();
         }

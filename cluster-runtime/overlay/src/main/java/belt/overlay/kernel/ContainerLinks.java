@@ -2,9 +2,11 @@ package belt.overlay.kernel;
 
 import belt.api.Message.NetworkDelivery;
 import belt.core.BeltException;
-import java.util.HashSet;
+import belt.overlay.table.NetworkTable;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Pairs of links between containers and networks. One end is a port of the network's bridge, the caller moves the
 /// other into the container.
@@ -17,10 +19,12 @@ final class ContainerLinks {
     /// Prefix of the ports' names.
     static final String PORT = "bp";
 
-    private final Host host;
+    /// A line of `ip -o link` with the name and MAC address of an outer end.
+    private static final Pattern OUTER_LINE =
+            Pattern.compile(
+                    "^\\d+: (" + OUTER + "[a-z0-9]{" + ID_LETTERS + "})@.* link/ether (\\S+)");
 
-    /// Links found in the node's namespace at the last check.
-    private Set<String> waiting = Set.of();
+    private final Host host;
 
     ContainerLinks(Host host) {
         this.host = host;
@@ -76,22 +80,34 @@ final class ContainerLinks {
         }
     }
 
-    /// Removes pairs that were never moved into a container, and those that the engine moved out of one while beltd was
-    /// down: all that were in the node's namespace at the last check too.
+    /// Removes a pair of any network, once its outer end has left the container.
+    void detach(String endpoint) throws InterruptedException {
+        host.command(Host.NODE, "ip", "link", "del", "dev", name(OUTER, endpoint)).run();
+    }
+
+    /// Removes pairs that are in no container, and whose address the leader has taken back. Their age says nothing: the
+    /// engine asks for a link long before a slow container takes it.
     ///
+    /// @param table complete
     /// @return the number of removed pairs
-    int sweep() throws InterruptedException {
-        var found = new HashSet<String>();
-        host.output(Host.NODE, "ip", "-o", "link", "show", "type", "veth")
-                .lines()
-                .map(line -> line.split("[:@]")[1].strip())
-                .filter(name -> name.matches(OUTER + "[a-z0-9]{" + ID_LETTERS + "}"))
-                .forEach(found::add);
-        List<String> left = found.stream().filter(waiting::contains).toList();
+    int sweep(NetworkTable table) throws InterruptedException {
+        Set<String> given =
+                table.networks().stream()
+                        .flatMap(each -> table.endpoints(each.network().id()).stream())
+                        .filter(each ->
+                                each.host().equals(host.address()) && !each.addresses().isEmpty())
+                        .map(each -> MacAddress.ofEndpoint(each.addresses()))
+                        .collect(Collectors.toSet());
+        List<String> left =
+                host.output(Host.NODE, "ip", "-o", "link", "show", "type", "veth")
+                        .lines()
+                        .flatMap(line -> OUTER_LINE.matcher(line).results())
+                        .filter(link -> !given.contains(link.group(2)))
+                        .map(link -> link.group(1))
+                        .toList();
         for (String name : left) {
             host.command(Host.NODE, "ip", "link", "del", "dev", name).run();
         }
-        waiting = found;
         return left.size();
     }
 }

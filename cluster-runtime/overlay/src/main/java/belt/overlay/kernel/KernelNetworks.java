@@ -46,7 +46,7 @@ public final class KernelNetworks implements TaskNetworks, AutoCloseable {
     private long nextLook = System.nanoTime() + LOOK.toNanos();
     private final LongAdder repaired = new LongAdder();
     private volatile int refused;
-private volatile long silentNodes;
+    private volatile long silentNodes;
     private volatile boolean closed;
 
     /// @param keys this node's, for encrypted networks
@@ -64,25 +64,25 @@ private volatile long silentNodes;
     /// @return completes when all of it is in force
     public CompletableFuture<Void> apply(NetworkUpdate update) {
         return change(() -> state.take(update));
-}
+    }
 
-/// Leads new connections past these peers, and to all others again.
-///
-/// @return completes when that is in force
-public CompletableFuture<Void> avoid(Set<Peer> silent) {
-silentNodes = silent.stream().map(Peer::host).distinct().count();
-return change(() -> state.avoid(silent));
-}
+    /// Leads new connections past these peers, and to all others again.
+    ///
+    /// @return completes when that is in force
+    public CompletableFuture<Void> avoid(Set<Peer> silent) {
+        silentNodes = silent.stream().map(Peer::host).distinct().count();
+        return change(() -> state.avoid(silent));
+    }
 
-/// How many nodes are avoided on at least one network.
-public long silentNodes() {
-return silentNodes;
-}
+    /// How many nodes are avoided on at least one network.
+    public long silentNodes() {
+        return silentNodes;
+    }
 
-private CompletableFuture<Void> change(Runnable change) {
-var done = new CompletableFuture<Void>();
-queue.add(() -> {
-change.run();
+    private CompletableFuture<Void> change(Runnable change) {
+        var done = new CompletableFuture<Void>();
+        queue.add(() -> {
+            change.run();
             waiting.add(done);
         });
         return done;
@@ -120,6 +120,14 @@ change.run();
     public void detach(String network, String endpoint) throws InterruptedException {
         call(() -> {
             links.detach(host.place(network), endpoint);
+            return endpoint;
+        });
+    }
+
+    /// The same for an interface that has left its container, whatever its network.
+    public void detach(String endpoint) throws InterruptedException {
+        call(() -> {
+            links.detach(endpoint);
             return endpoint;
         });
     }
@@ -279,7 +287,10 @@ change.run();
 
     private int compare() throws InterruptedException {
         nextLook = System.nanoTime() + LOOK.toNanos();
-        int wrong = state.compareAll() + links.sweep() + tasks.repair();
+        int wrong = state.compareAll() + tasks.repair();
+        if (state.isComplete()) {
+            wrong += links.sweep(state.table());
+        }
         repaired.add(wrong);
         return wrong;
     }

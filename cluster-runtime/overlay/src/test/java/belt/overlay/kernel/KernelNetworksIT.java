@@ -158,6 +158,23 @@ class KernelNetworksIT {
     }
 
     @Test
+    void aLinkWaitsForItsContainerAsLongAsItHasItsAddress() throws Exception {
+        KernelNetworks first = cluster.networks.getFirst();
+        var slow = Tables.resting(TwoNodes.shop(1, 9));
+        first.apply(Tables.endpoints(List.of(slow), List.of())).get(10, TimeUnit.SECONDS);
+        String link = first.attach(Tables.SHOP, "slow0123456789", slow.addresses()).name();
+        var links = Lab.command(cluster.nodes.getFirst(), "ip", "link");
+
+        first.reconcile();
+        first.reconcile();
+        assertThat(links.output()).contains(link);
+
+        first.apply(Tables.endpoints(List.of(), List.of(slow.key()))).get(10, TimeUnit.SECONDS);
+        first.reconcile();
+        assertThat(links.output()).doesNotContain(link);
+    }
+
+    @Test
     void packetsFitEverywhere() throws Exception {
         for (String container : List.of("s11", "i22")) {
             assertThat(
