@@ -67,7 +67,8 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
 
     @Override
     public Observation prepare() throws InterruptedException {
-        images.ensure(work.spec().task().container().image(), work.spec().registryAuth());
+        Optional<String> pullFailure =
+                images.ensure(work.spec().task().container().image(), work.spec().registryAuth());
         NewContainer wanted = wanted();
         try {
             String id = startLimiter.within(() -> engine.create(wanted));
@@ -75,8 +76,16 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
             return new Observation(new ContainerStatus(id, 0, 0), List.of());
         } catch (BeltException.Conflict | BeltException.NotFound e) {
             // Created by an earlier attempt whose response was lost; its image may be gone.
-            return observe(engine.find(work.name()).orElseThrow(() -> e));
+            return observe(engine.find(work.name()).orElseThrow(() -> explained(e, pullFailure)));
         }
+    }
+
+    /// The engine says only that an image is missing, whether for a rate limit or a wrong login.
+    private static BeltException explained(BeltException refusal, Optional<String> pullFailure) {
+        return pullFailure.isEmpty()
+                ? refusal
+                : new BeltException.NotFound(
+                        EngineProblem.PULL, refusal.getMessage() + ": " + pullFailure.get());
     }
 
     private NewContainer wanted() throws InterruptedException {

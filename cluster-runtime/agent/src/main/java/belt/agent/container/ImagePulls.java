@@ -5,6 +5,7 @@ import belt.core.Secret;
 import belt.engine.DockerEngine;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
@@ -19,7 +20,7 @@ final class ImagePulls {
 
     private final DockerEngine engine;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Map<Pull, CompletableFuture<Boolean>> running = new HashMap<>();
+    private final Map<Pull, CompletableFuture<Optional<String>>> running = new HashMap<>();
 
     private record Pull(String image, @Nullable Secret credentials) {}
 
@@ -27,15 +28,16 @@ final class ImagePulls {
         this.engine = engine;
     }
 
-    /// Pulls the image if it is missing. A failed pull is only logged: creating the container then reports the missing
-    /// image.
+    /// Pulls the image if it is missing.
     ///
     /// @param credentials for the registry, as a client sent them; null if none
-    void ensure(String image, @Nullable Secret credentials) throws InterruptedException {
+    /// @return why the pull failed; empty if it did not
+    Optional<String> ensure(String image, @Nullable Secret credentials)
+            throws InterruptedException {
         if (engine.findImage(image).isPresent()) {
-            return;
+            return Optional.empty();
         }
-        CompletableFuture<Boolean> pull;
+        CompletableFuture<Optional<String>> pull;
         lock.lock();
         try {
             pull = running.computeIfAbsent(new Pull(image, credentials), this::begin);
@@ -43,27 +45,28 @@ final class ImagePulls {
             lock.unlock();
         }
         try {
-            pull.get();
+            return pull.get();
         } catch (ExecutionException e) {
             throw new BeltException.Bug("the pull of image " + image + " ended badly", e);
         }
     }
 
     /// The pull has its own thread, so that stopping one task does not cancel it for the others.
-    private CompletableFuture<Boolean> begin(Pull spec) {
-        var done = new CompletableFuture<Boolean>();
+    private CompletableFuture<Optional<String>> begin(Pull spec) {
+        var done = new CompletableFuture<Optional<String>>();
         Thread.ofVirtual().name("pull " + spec.image()).start(() -> pull(spec, done));
         return done;
     }
 
-    private void pull(Pull spec, CompletableFuture<Boolean> done) {
-        boolean pulled = false;
+    private void pull(Pull spec, CompletableFuture<Optional<String>> done) {
+        Optional<String> failure = Optional.empty();
         try {
             LOG.info("pulling image {}", spec.image());
             engine.pull(spec.image(), spec.credentials());
-            pulled = true;
+
         } catch (BeltException e) {
             LOG.warn("image {} is not on this node: {}", spec.image(), e.getMessage());
+            failure = Optional.ofNullable(e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -73,7 +76,7 @@ final class ImagePulls {
             } finally {
                 lock.unlock();
             }
-            done.complete(pulled);
+            done.complete(failure);
         }
     }
 }

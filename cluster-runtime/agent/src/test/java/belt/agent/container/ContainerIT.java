@@ -162,7 +162,8 @@ class ContainerIT {
         node.run(task, Specs.service(TaskRuntime.CONTAINER, container, Resources.NONE));
 
         assertThat(node.await(task, TaskState.REJECTED).error())
-                .isEqualTo("No such image: localhost:1/nope:x");
+                .startsWith("No such image: localhost:1/nope:x: ")
+                .contains("dial tcp");
     }
 
     @Test
