@@ -2,6 +2,7 @@ package belt.http.swarm;
 
 import belt.http.json.JsonWriter;
 import belt.http.relay.Engine;
+import belt.http.relay.EngineForClient;
 import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
@@ -82,7 +83,7 @@ final class EventsApi {
     private void copyEngine(Exchange exchange, Engine.Line out) {
         String query = exchange.rawQuery().isEmpty() ? "" : "?" + exchange.rawQuery();
         try {
-            engine.lines("/events" + query, out);
+            engine.lines(new EngineForClient(engine, exchange).versioned("/events" + query), out);
         } catch (IOException | ApiError e) {
             // without an engine, or once it stops, only the cluster's events are sent
         }

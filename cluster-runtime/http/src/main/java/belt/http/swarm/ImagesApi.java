@@ -2,6 +2,7 @@ package belt.http.swarm;
 
 import belt.http.json.Json;
 import belt.http.relay.Engine;
+import belt.http.relay.EngineForClient;
 import belt.http.server.ApiError;
 import belt.http.server.ApiHandler;
 import belt.http.server.Exchange;
@@ -43,20 +44,23 @@ final class ImagesApi {
             throw ApiError.notFound("no engine on this node can ask a registry for " + name);
         }
         Optional<Json> image = engine.find("/images/" + path(name) + "/json");
-        if (image.isPresent() && !cameFromRegistry(image.get())) {
+        if (image.isPresent() && !cameFromRegistry(name, image.get(), exchange)) {
             throw ApiError.notFound(name + " is on this node only and in no registry");
         }
         if (exchange.header("X-Registry-Auth") != null) {
             passThrough.answer(exchange); // the engine needs the credentials
             return;
         }
-        Engine.Answer answer = ask(name);
+        Engine.Answer answer = ask(name, exchange);
         exchange.send(answer.status(), "application/json", answer.json().bytes());
     }
 
-    private Engine.Answer ask(String name) throws IOException, InterruptedException {
+    private Engine.Answer ask(String name, Exchange exchange)
+            throws IOException, InterruptedException {
         Callable<Engine.Answer> question =
-                () -> engine.get("/distribution/" + path(name) + "/json");
+                () ->
+                        new EngineForClient(engine, exchange)
+                                .getWithCredentials("/distribution/" + path(name) + "/json");
         FutureTask<Engine.Answer> asked = new FutureTask<>(question);
         Thread thread = Thread.ofVirtual().name("registry").start(asked);
         try {
@@ -78,10 +82,23 @@ final class ImagesApi {
         }
     }
 
-    private static boolean cameFromRegistry(Json image) {
-        return image instanceof Json.Obj object
-                && object.members().get("RepoDigests") instanceof Json.Arr digests
-                && !digests.elements().isEmpty();
+    /// The engine's classic store has digests only for pulled and pushed images. That of containerd gives every image its
+    /// id as digest, so the registry is asked whether it has this very image, and not just one of its name.
+    private boolean cameFromRegistry(String name, Json image, Exchange exchange)
+            throws IOException, InterruptedException {
+        if (!(image instanceof Json.Obj(var members))
+                || !(members.get("RepoDigests") instanceof Json.Arr(var digests))
+                || digests.isEmpty()) {
+            return false;
+        }
+        String byId = "@" + NetworkAnswers.text(image, "Id");
+        boolean containerd =
+                digests.getFirst() instanceof Json.Text(var digest) && digest.endsWith(byId);
+        if (!containerd || name.contains("@")) {
+            return true;
+        }
+        String repository = name.replaceFirst(":[^:/]*$", "");
+        return ask(repository + byId, exchange).status() == 200;
     }
 
     private static String path(String name) {

@@ -5,6 +5,7 @@ import belt.http.dto.Words;
 import belt.http.json.Json;
 import belt.http.json.JsonWriter;
 import belt.http.relay.Engine;
+import belt.http.relay.EngineForClient;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -47,7 +48,8 @@ final class InfoApi {
 
     private void info(Exchange exchange) throws IOException {
         Map<String, Json> members = new LinkedHashMap<>();
-        switch (engine.find("/info").orElseGet(own::document)) {
+        switch (engine.find(new EngineForClient(engine, exchange).versioned("/info"))
+                .orElseGet(own::document)) {
             case Json.Obj object -> members.putAll(object.members());
             default -> throw new IOException("the engine's info is no object");
         }

@@ -13,6 +13,7 @@ import belt.http.dto.NetworkSpecReader;
 import belt.http.json.Json;
 import belt.http.json.JsonWriter;
 import belt.http.relay.Engine;
+import belt.http.relay.EngineForClient;
 import belt.http.server.ApiError;
 import belt.http.server.ApiHandler;
 import belt.http.server.Exchange;
@@ -83,7 +84,10 @@ final class NetworksApi {
                         store -> ClusterNetworksApi.list(store, exchange));
         ours.ifPresent(each -> all.addAll(elements(each)));
         if (engine.isConfigured()) {
-            Engine.Answer answer = ask("/networks" + query(exchange));
+            Engine.Answer answer =
+                    ask(
+                            new EngineForClient(engine, exchange)
+                                    .versioned("/networks" + query(exchange)));
             if (answer.status() >= 400 && answer.status() != 503) {
                 exchange.send(answer.status(), "application/json", answer.bytes());
                 return;
