@@ -41,6 +41,9 @@ import org.slf4j.LoggerFactory;
 public final class Daemon implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
 
+    /// The file of the state's lock.
+    static final String LOCK = "lock";
+
     private final DaemonConfig config;
     private final InstantSource clock = Clock.systemUTC();
     private final CurrentIdentity identity = new CurrentIdentity();
@@ -65,7 +68,7 @@ public final class Daemon implements AutoCloseable {
             throws InterruptedException {
         this.config = config;
         prepareFolders();
-        this.lock = StateLock.take(config.stateDir().resolve("lock"));
+        this.lock = StateLock.take(config.stateDir().resolve(LOCK));
         this.dockerSocket = DockerSocket.of(config).orElse(null);
         this.addresses = OwnAddresses.of(config);
         this.runtime = host.open(addresses, identity);
@@ -85,8 +88,9 @@ public final class Daemon implements AutoCloseable {
                                                         .name("api background")
                                                         .start(work)));
         if (dockerSocket != null) {
-            dockerSocket.keep();
+            dockerSocket.keep(runtime::listening);
         }
+        runtime.listening();
         LOG.info(
                 "beltd {} listening on {} and {}",
                 runtime.description().beltVersion(),

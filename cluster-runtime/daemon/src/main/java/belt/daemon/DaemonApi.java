@@ -37,7 +37,19 @@ record DaemonApi(
     ApiServer start(
             List<Listener> listeners, UnaryOperator<ApiHandler> front, Executor background) {
         return ApiServer.start(
-                listeners, "Docker/28.5.2", HEAD_TIME, front.apply(handler(background)));
+                listeners,
+                "Docker/28.5.2",
+                HEAD_TIME,
+                front.apply(afterRecovery(handler(background))));
+    }
+
+    private ApiHandler afterRecovery(ApiHandler api) {
+        return exchange -> {
+            if (exchange.path().startsWith("/containers/")) {
+                runtime.awaitContainers();
+            }
+            api.answer(exchange);
+        };
     }
 
     private ApiHandler handler(Executor background) {

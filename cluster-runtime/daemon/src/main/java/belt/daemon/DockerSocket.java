@@ -33,7 +33,7 @@ final class DockerSocket implements AutoCloseable {
     private static final Duration VACANT = Duration.ofMillis(300);
 
     private static final String ENGINE = "engine.sock";
-    private static final String SHARED = "shared.sock";
+    static final String SHARED = "shared.sock";
 
     private final Path path;
     private final boolean sharedWithEngine;
@@ -41,6 +41,7 @@ final class DockerSocket implements AutoCloseable {
     private final Path shared;
     private final SocketHandover handover;
 
+    private Runnable onTaken = () -> {};
     private long vacantSince;
     private boolean vacant;
     private @Nullable String lastTrouble;
@@ -92,7 +93,10 @@ final class DockerSocket implements AutoCloseable {
     }
 
     /// Keeps the path bound to beltd's socket.
-    void keep() {
+    ///
+    /// @param taken called whenever the path had to be taken again
+    void keep(Runnable taken) {
+        onTaken = taken;
         watcher = Thread.ofVirtual().name("docker-socket").start(this::watch);
     }
 
@@ -166,13 +170,14 @@ final class DockerSocket implements AutoCloseable {
         vacant = false;
         link(shared, path);
         LOG.info("beltd listening on {}", path);
+        onTaken.run();
     }
 
     private boolean isServed() throws IOException {
         return sameFile(path, shared);
     }
 
-    private static boolean sameFile(Path path, Path shared) throws IOException {
+    static boolean sameFile(Path path, Path shared) throws IOException {
         return Files.exists(path, LinkOption.NOFOLLOW_LINKS)
                 && Files.exists(shared)
                 && Files.isSameFile(path, shared);

@@ -67,6 +67,7 @@ final class LocalRuntime implements NodeHost {
     private final TunnelKeys tunnelKeys;
     private final @Nullable NodeNetworks networks;
     private final @Nullable EngineDriver driver;
+    private final @Nullable ContainerRecovery recovery;
 
     /// Stays true: a package that is missing for a moment must not interrupt running tasks.
     private volatile boolean encrypts;
@@ -104,6 +105,7 @@ final class LocalRuntime implements NodeHost {
                 networks == null || engine == null
                         ? null
                         : EngineDriver.start(networks.pluginEndpoints());
+        this.recovery = engine == null ? null : new ContainerRecovery(config, engine, networks);
     }
 
     private @Nullable NodeNetworks networks(DaemonConfig config) {
@@ -143,6 +145,20 @@ final class LocalRuntime implements NodeHost {
     public void start(Runnable changed) {
         onChange = changed;
         look(0);
+    }
+
+    @Override
+    public void listening() {
+        if (recovery != null) {
+            recovery.listening();
+        }
+    }
+
+    @Override
+    public void awaitContainers() throws InterruptedException {
+        if (recovery != null) {
+            recovery.awaitFirstLook();
+        }
     }
 
     private void look(int number) {
@@ -282,7 +298,11 @@ final class LocalRuntime implements NodeHost {
 
     @Override
     public CompletableFuture<Void> networks(Message.NetworkUpdate update) {
-        return networks == null ? CompletableFuture.completedFuture(null) : networks.apply(update);
+        if (networks == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> applied = networks.apply(update);
+        return update.full() && recovery != null ? applied.thenRun(recovery::connected) : applied;
     }
 
     @Override
@@ -299,6 +319,9 @@ final class LocalRuntime implements NodeHost {
 
     @Override
     public void close() {
+        if (recovery != null) {
+            recovery.close();
+        }
         if (driver != null) {
             driver.close();
         }

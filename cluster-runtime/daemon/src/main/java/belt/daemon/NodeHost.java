@@ -21,6 +21,12 @@ public interface NodeHost extends NodeRuntime, AutoCloseable {
     /// @param changed called when the description has changed
     void start(Runnable changed);
 
+    /// The API listens. Called again whenever beltd has taken the Docker socket's path from the engine.
+    default void listening() {}
+
+    /// Waits while containers are being restarted after a boot, so that a client does not meet them half way.
+    default void awaitContainers() throws InterruptedException {}
+
     /// The address ranges that the machine has or needs to reach, in CIDR form.
     List<String> usedRanges();
 

@@ -95,7 +95,7 @@ final class SocketHandover implements SocketSuccession {
             return true;
         } catch (IOException e) {
             LOG.warn(
-                    "containers that mount {} must be restarted: taking over its socket failed: {}",
+                    "{} gets a new socket: taking over the former one failed: {}",
                     path,
                     e.getMessage());
             before.process().signal(9);

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -132,6 +133,28 @@ public final class DockerEngine implements AutoCloseable {
         api.post("/containers/" + id + "/start", null);
     }
 
+    /// Stops a container as {@link #stop(String)} does, and starts it again.
+    public void restart(String id) throws InterruptedException {
+        api.post("/containers/" + id + "/restart", null);
+    }
+
+    /// Inspects the containers that pass the filters of `docker ps --all`.
+    public List<ContainerSetup> inspect(Map<String, List<String>> filters)
+            throws InterruptedException {
+        String query = EngineApi.encode(EngineApi.json().valueToTree(filters).toString());
+        var found = new ArrayList<ContainerSetup>();
+        for (JsonNode each : api.get("/containers/json?all=1&filters=" + query)) {
+            try {
+                found.add(
+                        EngineReplies.setup(
+                                api.get("/containers/" + each.path("Id").asText() + "/json")));
+            } catch (BeltException.NotFound _) {
+                // removed meanwhile
+            }
+        }
+        return found;
+    }
+
     /// Finds a container by id or name.
     public Optional<ContainerState> find(String idOrName) throws InterruptedException {
         try {
@@ -222,7 +245,12 @@ public final class DockerEngine implements AutoCloseable {
 
     /// Opens the event stream of containers with a label.
     public EngineEvents events(String label, EngineEvents.Listener listener) {
-        return new EngineEvents(api, label, listener);
+        return new EngineEvents(api, "label", label, listener);
+    }
+
+    /// Opens the stream of the starts of all containers.
+    public EngineEvents starts(EngineEvents.Listener listener) {
+        return new EngineEvents(api, "event", "start", listener);
     }
 
     /// The engine takes grace times in whole seconds; a fraction is rounded up, so that only 0 means "kill at once".

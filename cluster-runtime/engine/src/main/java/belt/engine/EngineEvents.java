@@ -39,21 +39,22 @@ public final class EngineEvents implements AutoCloseable {
     private final Condition ended = lock.newCondition();
     private boolean closed;
 
-    EngineEvents(EngineApi api, String label, Listener listener) {
+    EngineEvents(EngineApi api, String filter, String value, Listener listener) {
         this.api = api;
         this.listener = listener;
-        this.thread = Thread.ofVirtual().name("engine-events").start(() -> run(path(label)));
+        this.thread =
+                Thread.ofVirtual().name("engine-events").start(() -> run(path(filter, value)));
     }
 
-    private static String path(String label) {
+    private static String path(String filter, String value) {
         JsonNode filters =
                 EngineApi.json()
                         .valueToTree(
                                 Map.of(
                                         "type",
                                         new String[] {"container"},
-                                        "label",
-                                        new String[] {label}));
+                                        filter,
+                                        new String[] {value}));
         return "/events?filters=" + EngineApi.encode(filters.toString());
     }
 

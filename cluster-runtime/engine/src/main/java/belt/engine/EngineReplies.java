@@ -87,6 +87,26 @@ final class EngineReplies {
                 ports(json.path("NetworkSettings").path("Ports")));
     }
 
+    static ContainerSetup setup(JsonNode json) {
+        var binds = new ArrayList<ContainerSetup.Bind>();
+        for (JsonNode mount : json.path("Mounts")) {
+            if (mount.path("Type").asText().equals("bind")) {
+                binds.add(
+                        new ContainerSetup.Bind(
+                                mount.path("Source").asText(),
+                                mount.path("Destination").asText(),
+                                !mount.path("RW").asBoolean()));
+            }
+        }
+        String policy = json.at("/HostConfig/RestartPolicy/Name").asText();
+        return new ContainerSetup(
+                container(json),
+                !policy.isEmpty() && !policy.equals("no"),
+                time(json.at("/State/StartedAt").asText()),
+                binds,
+                json.at("/NetworkSettings/Networks").findValuesAsText("IPv4Address"));
+    }
+
     private static String lastCheck(JsonNode log) {
         return log.isEmpty() ? "" : log.get(log.size() - 1).path("Output").asText();
     }

@@ -92,15 +92,65 @@ class DockerOnNodeIT extends SharedCluster {
     }
 
     @Test
-    void withoutBeltdTheEngineAnswers() throws Exception {
+    void withoutBeltdTheEngineAnswersAndAfterwardsMountsFollow() throws Exception {
+        runClient("before", "--restart always");
         onServer("systemctl stop beltd");
-        assertThat(onServer("timeout 60 docker ps -q | wc -l")).isEqualTo("2");
+        assertThat(onServer("timeout 60 docker ps -q | wc -l")).isEqualTo("3");
         assertThat(onServer("docker node ls 2>&1 || :"))
                 .contains("This node is not a swarm manager");
+        runClient("meanwhile", "");
+        String processes = "docker inspect -f '{{.State.Pid}}' before meanwhile";
+        String running = onServer(processes);
         onServer("systemctl start beltd");
         Operator.eventually(
                 "beltd has the path again",
                 () -> operator.succeeds("-c", "hosts", "ssh", "h1", "--", "docker node ls"));
+        awaitClusterIn("before");
+        awaitClusterIn("meanwhile");
+        assertThat(onServer(processes)).isEqualTo(running);
+        assertThat(onServer("docker exec before grep docker.sock /proc/mounts"))
+                .hasLineCount(1)
+                .contains(" ro,");
+        onServer("docker rm -f before meanwhile");
+    }
+
+    /// A container with the socket and the server's own `docker`, in an image whose `/var/run` is a link.
+    private void runClient(String name, String options) throws Exception {
+        onServer(
+                """
+                mkdir -p /tmp/client/run /tmp/client/var && cd /tmp/client && ln -sfn /run var/run &&
+                ln -sfn usr/lib lib && ln -sfn usr/lib64 lib64 && tar -c . | docker import - client &&
+                docker run -d --init --name %s %s -v /usr:/usr:ro \
+                -v /var/run/docker.sock:/var/run/docker.sock:ro client sleep 100000\
+                """
+                        .formatted(name, options));
+    }
+
+    private void awaitClusterIn(String container) throws Exception {
+        String ask = "docker exec " + container + " docker node ls";
+        Operator.eventually(
+                container + " reaches the cluster",
+                () -> operator.succeeds("-c", "hosts", "ssh", "h1", "--", ask));
+    }
+
+    @Test
+    void containersHaveTheirSocketAndNetworksAfterAReboot() throws Exception {
+        onServer("docker network create -d overlay --attachable front");
+        runClient("console", "--restart always");
+        runClient("proxy", "--restart unless-stopped --network front");
+        runClient("stopped", "--restart unless-stopped --network front");
+        onServer("docker stop stopped");
+
+        operator.belt("-c", "hosts", "restart", "-y", "h1").succeeds();
+
+        awaitClusterIn("console");
+        awaitClusterIn("proxy");
+        assertThat(onServer("docker inspect -f '{{.State.Status}}' stopped")).isEqualTo("exited");
+        onServer("docker rm -f console proxy stopped && docker start mine");
+        String asBefore = "docker ps | grep web && docker network rm front";
+        Operator.eventually(
+                "all is as before",
+                () -> operator.succeeds("-c", "hosts", "ssh", "h1", "--", asBefore));
     }
 
     @Test

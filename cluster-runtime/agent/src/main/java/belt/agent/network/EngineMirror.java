@@ -119,11 +119,8 @@ final class EngineMirror {
         }
     }
 
-    /// The cluster network of an engine network.
-    Optional<String> clusterId(String engineId) throws InterruptedException {
-        if (!clusterIds.containsKey(engineId)) {
-            refresh();
-        }
+    /// The cluster network of an engine network, if that is known without asking the engine.
+    Optional<String> clusterId(String engineId) {
         return Optional.ofNullable(clusterIds.get(engineId));
     }
 

@@ -70,7 +70,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     private final NameServer names;
     private final KernelNetworks kernel;
     private final NodeDiagnosis diagnosis;
-private final PeerWatch peers;
+    private final PeerWatch peers;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -97,18 +97,18 @@ private final PeerWatch peers;
         this.names = new NameServer(index, resolvers, new SplittableRandom());
         this.kernel = new KernelNetworks(host, ports::isOurs, tunnelKeys, new Names());
         this.diagnosis = new NodeDiagnosis(host, kernel);
-this.peers = new PeerWatch(host, this::pingTargets, this::avoid);
+        this.peers = new PeerWatch(host, this::pingTargets, this::avoid);
         forwarder.onRegained(
                 (port, protocol) -> kernel.recheck(List.of(new PortKey(port, protocol))));
         this.file.read().ifPresent(this::take);
-peers.start();
+        peers.start();
         planPath();
     }
 
     private final class Names implements NetworkNamespaces.Listener {
         @Override
         public void opened(Network network, NetNamespace namespace) {
-peers.opened(network.id());
+            peers.opened(network.id());
             try {
                 names.open(network, namespace);
             } catch (BeltException e) {
@@ -179,7 +179,7 @@ peers.opened(network.id());
             index.apply(update);
             ports.apply(update, touched, table);
             changed.signalAll();
-peers.changed();
+            peers.changed();
             return kernel.apply(overlays(update));
         } finally {
             lock.unlock();
@@ -243,9 +243,9 @@ peers.changed();
     }
 
     private boolean has(String network) {
-lock.lock();
-try {
-return table.network(network).isPresent();
+        lock.lock();
+        try {
+            return table.network(network).isPresent();
         } finally {
             lock.unlock();
         }
@@ -314,6 +314,19 @@ return table.network(network).isPresent();
         }
     }
 
+    /// The network on which an endpoint of this node has one of the addresses.
+    Optional<String> findNetworkOf(List<String> addresses) {
+        lock.lock();
+        try {
+            return table.networks().stream()
+                    .map(each -> each.network().id())
+                    .filter(id -> addresses.stream().anyMatch(address -> isGiven(id, address)))
+                    .findFirst();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private boolean isGiven(String network, String address) {
         return table.endpoints(network).stream()
                 .filter(each -> each.host().equals(host.address()))
@@ -365,20 +378,20 @@ return table.network(network).isPresent();
     // ---- paths to other nodes ----
 
     private Map<Peer, PingTargets> pingTargets() {
-lock.lock();
-try {
-return PingTargets.of(table, host.address());
-} finally {
-lock.unlock();
-}
-}
+        lock.lock();
+        try {
+            return PingTargets.of(table, host.address());
+        } finally {
+            lock.unlock();
+        }
+    }
 
-private void avoid(Set<Peer> silent) {
-index.avoid(silent);
-kernel.avoid(silent);
-}
+    private void avoid(Set<Peer> silent) {
+        index.avoid(silent);
+        kernel.avoid(silent);
+    }
 
-private void planPath() {
+    private void planPath() {
         timer.after(BETWEEN_PATHS, () -> Thread.ofVirtual().name("try path").start(this::tryPath));
     }
 
@@ -513,7 +526,7 @@ private void planPath() {
     public void close() {
         save();
         peers.close();
-kernel.close();
+        kernel.close();
         names.close();
     }
 }

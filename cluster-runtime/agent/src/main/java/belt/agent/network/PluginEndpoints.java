@@ -41,8 +41,11 @@ public final class PluginEndpoints implements PluginNetworks {
         engine.forget(network);
     }
 
-    private String clusterId(String network) throws InterruptedException {
+    /// An engine that starts calls the driver before it answers any request, so asking it would stop both. A container that
+    /// it starts by itself is known by its address: the ranges of one engine's networks do not overlap.
+    private String clusterId(String network, List<String> addresses) {
         return engine.clusterId(network)
+                .or(() -> networks.findNetworkOf(addresses))
                 .orElseThrow(() ->
                         new BeltException.NotFound(
                                 AgentProblem.NO_NETWORK,
@@ -52,7 +55,7 @@ public final class PluginEndpoints implements PluginNetworks {
     @Override
     public String attach(String network, String endpoint, List<String> addresses)
             throws InterruptedException {
-        String id = clusterId(network);
+        String id = clusterId(network, addresses);
         for (String address : addresses) {
             if (!networks.awaitGiven(id, address, ADDRESS_TIMEOUT)) {
                 throw new BeltException.Conflict(
@@ -88,6 +91,8 @@ public final class PluginEndpoints implements PluginNetworks {
         var found = engine.clusterId(network);
         if (found.isPresent()) {
             networks.kernel().detach(found.get(), endpoint);
+        } else {
+            networks.kernel().detach(endpoint);
         }
     }
 }
