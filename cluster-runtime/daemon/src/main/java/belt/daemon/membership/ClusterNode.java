@@ -91,6 +91,11 @@ public final class ClusterNode implements AutoCloseable {
             aside(() -> {
                 LOG.info("node was removed from the Raft group");
                 nodeRoles.endManager();
+                // Ratis also ends a server that is not in the group yet, if its leader falls silent
+                if (worker().filter(WorkerRole::isAnnouncing).isPresent()
+                        && identity.get().role() == CertificateRole.MANAGER) {
+                    nodeRoles.startManager(StartMode.JOIN);
+                }
             });
         }
 

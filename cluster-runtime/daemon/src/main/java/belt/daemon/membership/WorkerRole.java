@@ -148,7 +148,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                         Duration.ofMillis(10),
                         () ->
                                 agent.connected()
-                                        && announcing.get() == null
+                                        && !isAnnouncing()
                                         && owner.manager().map(WorkerRole::isMember).orElse(true));
     }
 
@@ -176,6 +176,11 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         if (announcing.getAndSet(peer) == null) {
             announce();
         }
+    }
+
+    /// Whether this node still asks to be added to the Raft group.
+    boolean isAnnouncing() {
+        return announcing.get() != null;
     }
 
     private void announce() {
