@@ -68,6 +68,7 @@ public final class Belt {
     private final Interrupts interrupts;
     private Style style = Style.PLAIN;
     private boolean recorded;
+    private Runnable endEcho = () -> {};
     private ToIntFunction<BeltException> exits = Exit::of;
 
     private Belt(Io io, Tree tree) {
@@ -90,6 +91,7 @@ public final class Belt {
         var belt = new Belt(io, tree);
         Instant begun = io.clock().instant();
         int exit = belt.delivered(belt.guarded(words));
+        belt.endEcho.run();
         io.err().flush();
         if (belt.recorded) {
             var history =
@@ -197,7 +199,7 @@ public final class Belt {
         recorded = spec.recorded() && !call.planning(); // a plan changes nothing
         if (call.get(Globals.VERBOSE) > 1
                 && LoggerFactory.getILoggerFactory() instanceof FileLoggers loggers) {
-            loggers.echoTo(io.err());
+            endEcho = loggers.echoTo(io.err());
         }
         sayUseless(call);
         int exit;

@@ -15,6 +15,7 @@ public final class FileLoggers implements ILoggerFactory {
                     "com.myjeeva.",
                     "org.apache.hc.client5.http.",
                     "org.apache.http.",
+                    "org.eclipse.jetty.",
                     "software.amazon.awssdk.");
 
     private final ConcurrentHashMap<String, Logger> loggers = new ConcurrentHashMap<>();
@@ -26,8 +27,12 @@ public final class FileLoggers implements ILoggerFactory {
     }
 
     /// From now on everything down to debug is shown on this stream too.
-    public void echoTo(PrintStream stream) {
+    ///
+    /// @return what ends that, for the next command of a shell
+    public Runnable echoTo(PrintStream stream) {
+        PrintStream before = echo;
         echo = stream;
+        return () -> echo = before;
     }
 
     /// Where the log is.
