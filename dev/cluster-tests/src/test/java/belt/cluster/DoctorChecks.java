@@ -204,22 +204,26 @@ abstract class DoctorChecks {
     }
 
     private void check(Fault fault) throws InterruptedException {
+        if (fault.mend().isEmpty()) {
+            repair(); // the node's own next one is then 30 s away
+        }
         try {
             String report = examine(fault);
-            if (fault.mend().isEmpty() && causes(report).isEmpty()) {
-                report = examine(fault); // the node was faster, and is not again for 30 s
-            }
             assertThat(causes(report)).as(report).containsExactly(fault.cause());
             assertThat(report).containsPattern("(?m)^[\\w, ]*" + fault.node() + ": ");
         } finally {
             if (fault.mend().isEmpty()) {
-                sh.ok(
-                        "cd $DOCKER_CERT_PATH; curl -fsS -X POST --cacert ca.pem --cert cert.pem --key key.pem"
-                                + " https://$node4:2376/belt/v1/diagnosis/repair");
+                repair();
             } else {
                 sh.ssh(fault.node(), fault.mend());
             }
         }
+    }
+
+    private void repair() throws InterruptedException {
+        sh.ok(
+                "cd $DOCKER_CERT_PATH; curl -fsS -X POST --cacert ca.pem --cert cert.pem --key key.pem"
+                        + " https://$node4:2376/belt/v1/diagnosis/repair");
     }
 
     private String examine(Fault fault) throws InterruptedException {
