@@ -21,11 +21,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A machine whose disk is full or read-only, and a `belt` that ends in the middle: the message names the cause, and the
 /// next run does the rest.
+@Tag("full")
 class BrokenMachineIT {
     @TempDir Path folder;
     private final NodeProvisioner provisioner =

@@ -31,6 +31,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,6 +106,7 @@ class NodeProvisionerIT {
     }
 
     @Test
+    @Tag("full")
     void makesANodeUnderSystemd() throws Exception {
         NodeBundle bundle = FakeBundle.write(folder, "1.0");
         try (var hosts = LocalMachines.make(folder.resolve("state"), "systemd", "s1")) {

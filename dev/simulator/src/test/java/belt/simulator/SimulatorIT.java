@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ final class SimulatorIT {
 
     @Test
     @Timeout(120)
+    @Tag("full")
     void measuresJoiningAndCleansUp(@TempDir Path folder) throws Exception {
         assertThat(simulate(folder, "--joining", "--agents", "20"))
                 .contains("| 1-20 |", "joins a second from node 1 on", "the nodes are listed, ms")

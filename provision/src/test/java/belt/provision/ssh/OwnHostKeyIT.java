@@ -9,6 +9,7 @@ import belt.provision.ssh.key.SshPublicKey;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ class OwnHostKeyIT {
     }
 
     @Test
+    @Tag("full")
     void isShownOnceSystemdHasReloadedTheServer() throws Exception {
         exchange("systemd");
     }

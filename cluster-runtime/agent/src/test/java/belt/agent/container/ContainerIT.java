@@ -30,6 +30,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -296,6 +297,7 @@ class ContainerIT {
     }
 
     @Test
+    @Tag("full")
     void startsManyAtOnce() throws InterruptedException {
         var names = java.util.stream.Stream.generate(RandomId::next).limit(12).toList();
         long begin = System.nanoTime();

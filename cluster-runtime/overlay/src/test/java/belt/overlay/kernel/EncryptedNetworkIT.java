@@ -34,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -279,6 +280,7 @@ class EncryptedNetworkIT {
     }
 
     @Test
+    @Tag("full")
     void aProbeFindsAClosedPort() throws Exception {
         var second = List.of(new ProbeOrder.Peer(2, address(2)));
         var order = new ProbeOrder(1, 1, 4789, 1500, Duration.ofSeconds(5), second, List.of());

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Published ports on hosts that have routes, marks and addresses of their own. Both nodes filter reverse paths strictly.
@@ -152,6 +153,7 @@ class MeshRoutingIT {
     }
 
     @Test
+    @Tag("full")
     void othersKeepTheirMarksAndDoNotTakeTheMeshsPackets() throws Exception {
         sh(
                 node,
@@ -189,6 +191,7 @@ class MeshRoutingIT {
     }
 
     @Test
+    @Tag("full")
     void connectionsSurviveTheUpgradeFromABuildThatRoutedTheRange() throws Exception {
         cluster.networks.getFirst().close();
         cluster.lab.echo(cluster.client, 7);

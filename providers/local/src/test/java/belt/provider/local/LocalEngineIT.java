@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +72,7 @@ class LocalEngineIT {
     }
 
     @Test
+    @Tag("full")
     void systemdBootsAndRunsAnEngine() throws InterruptedException {
         Machine machine = create(Map.of("init", "systemd"));
         assertThat(host.sshOutput(machine, "systemctl is-system-running --wait"))
