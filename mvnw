@@ -22,28 +22,17 @@ if [ -z "$mvn" ]; then
     exit 1
 fi
 
-# What a quick build compiled was not checked by the compiler's plugins, and Maven would take it for up to date.
-compiles= quick= tests= whole=1
+quick= tests= whole=1
 for word; do
     case $word in
     -Dbelt.quick=tests) quick=tests ;;
     -Dbelt.quick*) quick=program ;;
-    -Dtest=* | -Dit.test=* | -Dbelt.full) whole= ;;
-    -*) ;;
-    test | verify) compiles=1 tests=$word ;;
-    *compile | *test | *package | install | deploy) compiles=1 ;;
+    -Dtest=* | -Dit.test=* | -Dbelt.full | -pl) whole= ;;
+    test | verify) tests=$word ;;
     esac
 done
-if [ -n "$compiles" ] && [ -n "$quick" ]; then
-    mkdir -p "$root/cli/target"
-    : >"$root/cli/target/quick"
-elif [ -n "$compiles" ] && [ -f "$root/cli/target/quick" ]; then
-    find "$root" \( -path '*/target/classes' -o -path '*/target/test-classes' \) -prune -exec rm -rf {} +
-    rm -f "$root/cli/target/quick"
-fi
-# The optimising compiler would take nearly half of a build's processor time, and not win it back. Error Prone's classes
-# are loaded anew for each of sixty compilations, and would be verified each time.
-lean='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
+# The optimising compiler would take nearly half of a build's processor time, and not win it back.
+lean='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC'
 export MAVEN_OPTS="${MAVEN_OPTS:-$lean}"
 [ -n "$tests" ] && [ "$quick" != program ] || exec "$mvn" "$@"
 

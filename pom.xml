@@ -46,6 +46,7 @@
     <module>cli</module>
     <module>dev/cluster-tests</module>
     <module>dev/simulator</module>
+    <module>dev/lint</module>
   </modules>
 
   <properties>
@@ -53,11 +54,13 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss'Z'</maven.build.timestamp.format>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <belt.surefire.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes=</belt.surefire.jvm>
+    <!-- without nodelay each answer of a fake server waits 40 ms for the client's acknowledgement -->
+    <belt.surefire.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Xms320m -Xmn256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes= -Dsun.net.httpserver.nodelay=true</belt.surefire.jvm>
 
     <!-- the tests' tag "full" marks what verify leaves out -->
     <excludedGroups>full</excludedGroups>
     <belt.coverage.agent/>
+    <belt.lint.skip>false</belt.lint.skip>
 
     <version.archunit>1.5.0</version.archunit>
     <version.assertj>3.27.6</version.assertj>
@@ -182,6 +185,8 @@
       </dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${version.junit}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${version.assertj}</version></dependency>
+      <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${version.errorprone}</version></dependency>
+      <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${version.nullaway}</version></dependency>
       <!-- agreed versions of what our libraries bring along -->
       <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.21.0</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.19.0</version></dependency>
@@ -224,20 +229,10 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.0</version>
           <configuration>
-            <showWarnings>true</showWarnings>
+            <!-- warnings are left to dev/lint -->
+            <showWarnings>false</showWarnings>
             <parameters>true</parameters>
             <proc>none</proc>
-            <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
-              <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:FutureReturnValueIgnored:OFF -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:EffectivelyPrivate:OFF -Xep:StringSplitter:OFF -Xep:JavaUtilDate:OFF -Xep:OperatorPrecedence:OFF -Xep:UnusedVariable:ERROR -Xep:WildcardImport:ERROR</arg>
-            </compilerArgs>
-            <annotationProcessorPaths>
-              <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${version.errorprone}</version></path>
-              <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${version.nullaway}</version></path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -375,24 +370,8 @@
         <spotless.check.skip>true</spotless.check.skip>
         <enforcer.skip>true</enforcer.skip>
         <license.skipAddThirdParty>true</license.skipAddThirdParty>
+        <belt.lint.skip>true</belt.lint.skip>
       </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <showWarnings>false</showWarnings>
-                <compilerArgs combine.self="override">
-                  <arg>-Xlint:none</arg>
-                </compilerArgs>
-                <annotationProcessorPaths combine.self="override"/>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
     </profile>
     <!-- what ./belt builds itself with -->
     <profile>

@@ -11,6 +11,11 @@
   <name>belt-cli</name>
   <description>the belt command</description>
 
+  <properties>
+    <!-- no other module is left to keep the second core busy -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>belt</groupId><artifactId>belt-client</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-gateway</artifactId></dependency>
@@ -63,7 +68,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <belt.log.file>${project.build.directory}/test.log</belt.log.file>
+            <belt.log.file>${project.build.directory}/test-${surefire.forkNumber}.log</belt.log.file>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -16,8 +16,6 @@
     <dependency><groupId>belt</groupId><artifactId>belt-model</artifactId></dependency>
     <dependency><groupId>com.github.docker-java</groupId><artifactId>docker-java-transport-httpclient5</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <!-- docker-java's classes carry its annotations; javac warns where it cannot read them -->
-    <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

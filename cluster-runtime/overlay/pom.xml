@@ -11,6 +11,11 @@
   <name>belt-overlay</name>
   <description>overlay networks on a node: VXLAN, virtual addresses, published ports, names</description>
 
+  <properties>
+    <!-- its tests wait much for packets that must not arrive, each process in namespaces of its own -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>belt</groupId><artifactId>belt-api</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-net</artifactId></dependency>
