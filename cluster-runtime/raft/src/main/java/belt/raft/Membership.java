@@ -30,10 +30,11 @@ final class Membership {
             RaftServer.Division division,
             RatisCalls calls,
             RaftSettings settings,
+            Slowness slowness,
             Supplier<RaftStatus> status) {
         this.division = division;
         this.calls = calls;
-        this.probe = new PeerProbe(settings);
+        this.probe = new PeerProbe(settings, slowness);
         this.evictedPeers = EvictedPeers.in(settings.directory());
         this.status = status;
     }

@@ -3,6 +3,7 @@ package belt.raft;
 import belt.core.BeltException;
 import belt.model.NodeId;
 import java.io.IOException;
+import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.client.RaftClientConfigKeys;
@@ -21,10 +22,24 @@ final class PeerProbe {
     /// attempt fails at once.
     private static final TimeDuration TIMEOUT = TimeDuration.valueOf(10, TimeUnit.SECONDS);
 
-    private final RaftSettings settings;
+    private static final int CONNECT_MILLIS = 800;
 
-    PeerProbe(RaftSettings settings) {
+    private final RaftSettings settings;
+    private final Slowness slowness;
+
+    PeerProbe(RaftSettings settings, Slowness slowness) {
         this.settings = settings;
+        this.slowness = slowness;
+    }
+
+    /// Whether a port accepts connections, which needs only the kernel of its machine.
+    static boolean accepts(String address) {
+        try (var socket = new Socket()) {
+            socket.connect(PeerResolver.resolve(address), CONNECT_MILLIS);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /// @return whether it already has a configuration with members
@@ -33,7 +48,7 @@ final class PeerProbe {
         RaftGroupId group = RaftNode.groupId(settings.member().cluster());
         RaftPeer peer = RaftPeer.newBuilder().setId(id.value()).setAddress(address).build();
         var keys = new RaftProperties();
-        RaftClientConfigKeys.Rpc.setRequestTimeout(keys, TIMEOUT);
+        RaftClientConfigKeys.Rpc.setRequestTimeout(keys, TIMEOUT.multiply(slowness.factor()));
         try (RaftClient client =
                 RaftClient.newBuilder()
                         .setRaftGroup(RaftGroup.valueOf(group, peer))

@@ -57,6 +57,8 @@ public final class RaftNode implements Proposer, AutoCloseable {
     private final GroupCommit groupCommit;
     private final RatisCalls calls;
     private final StatusView status;
+    private final Slowness slowness;
+    private final SlownessDetector detector;
     private final StaleConnections connections;
     private final StalledLeader stalled;
     private final Membership membership;
@@ -84,15 +86,18 @@ public final class RaftNode implements Proposer, AutoCloseable {
                         thrown -> RatisFailures.ofProposal(thrown, settings.member().id()),
                         clock,
                         settings);
-        status = new StatusView(division, settings, folder, machine, leadership);
-        membership = new Membership(division, calls, settings, status::look);
+        slowness = new Slowness(settings.elections().min());
+        detector = new SlownessDetector(division, settings, slowness);
+        status = new StatusView(division, settings, folder, machine, leadership, detector);
+        membership = new Membership(division, calls, settings, slowness, status::look);
         connections =
                 StaleConnections.watch(
                         server,
                         leadership::leading,
                         () -> !leadership.stopped() && division.getInfo().getLeaderId() == null,
                         status::peers,
-                        settings.member().reach());
+                        settings.member().reach(),
+                        slowness);
         stalled =
                 new StalledLeader(
                         leadership::unready,
@@ -101,8 +106,10 @@ public final class RaftNode implements Proposer, AutoCloseable {
                                         division.getInfo().getCurrentTerm(),
                                         division.getRaftLog().getLastCommittedIndex(),
                                         division.getInfo().getLastAppliedIndex()),
-                        () -> calls.transferLeadership(null, Duration.ofSeconds(5)));
+                        () -> calls.transferLeadership(null, Duration.ofSeconds(5)),
+                        slowness);
         stalled.start();
+        detector.start();
     }
 
     /// Starts the Raft server of a manager. Returns once it listens and its log is read; the listener is notified when
@@ -288,6 +295,11 @@ public final class RaftNode implements Proposer, AutoCloseable {
         return status.peers();
     }
 
+    /// A time that suits healthy managers, lengthened as the election timeouts are at present.
+    public Duration stretch(Duration usual) {
+        return slowness.stretch(usual);
+    }
+
     /// Waits until this node knows a leader, which is ready if it is this node.
     ///
     /// @return the leader; empty after the timeout
@@ -394,6 +406,7 @@ public final class RaftNode implements Proposer, AutoCloseable {
     @Override
     public void close() {
         leadership.stop();
+        detector.close();
         connections.close();
         resolver.close();
         stalled.close();

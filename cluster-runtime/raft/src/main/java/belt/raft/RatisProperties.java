@@ -98,7 +98,8 @@ final class RatisProperties {
         RaftServerConfigKeys.Rpc.setTimeoutMax(keys, time(elections.max()));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(keys, time(elections.firstMin()));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(keys, time(elections.firstMax()));
-        RaftServerConfigKeys.Rpc.setRequestTimeout(keys, time(Duration.ofSeconds(3)));
+        // a late vote still counts: the election timeout decides how long it is waited for
+        RaftServerConfigKeys.Rpc.setRequestTimeout(keys, time(Duration.ofSeconds(10)));
         RaftServerConfigKeys.LeaderElection.setPreVote(keys, true);
         // a new member may vote once its lag is this small: the vote of one that lags would stall
         // every commit

@@ -3,7 +3,6 @@ package belt.raft;
 import belt.core.Deadline;
 import belt.model.NodeId;
 import java.io.IOException;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,17 +23,24 @@ import org.slf4j.LoggerFactory;
 final class StaleConnections implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StaleConnections.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
-    private static final Duration CONNECT = Duration.ofMillis(800);
 
     /// A manager that has just got a new connection may need some seconds for its first answer.
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
+    /// A handshake that is begun anew again and again never ends: each replacement that did not help doubles the patience.
+    private static final int MAX_DOUBLINGS = 4;
+
+    private static final int MAX_FACTOR = 4;
+
+    private record Replaced(int doublings, Deadline patience) {}
+
     private final RaftServer server;
+    private final Slowness slowness;
     private final BooleanSupplier leading;
     private final BooleanSupplier leaderless;
     private final Supplier<Iterable<RaftStatus.Peer>> peers;
     private final UnaryOperator<String> reach;
-    private final Map<NodeId, Deadline> replaced = new HashMap<>();
+    private final Map<NodeId, Replaced> replaced = new HashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread;
 
@@ -43,7 +49,9 @@ final class StaleConnections implements AutoCloseable {
             BooleanSupplier leading,
             BooleanSupplier leaderless,
             Supplier<Iterable<RaftStatus.Peer>> peers,
-            UnaryOperator<String> reach) {
+            UnaryOperator<String> reach,
+            Slowness slowness) {
+        this.slowness = slowness;
         this.reach = reach;
         this.server = server;
         this.leading = leading;
@@ -57,24 +65,26 @@ final class StaleConnections implements AutoCloseable {
             BooleanSupplier leading,
             BooleanSupplier leaderless,
             Supplier<Iterable<RaftStatus.Peer>> peers,
-            UnaryOperator<String> reach) {
-        var watch = new StaleConnections(server, leading, leaderless, peers, reach);
+            UnaryOperator<String> reach,
+            Slowness slowness) {
+        var watch = new StaleConnections(server, leading, leaderless, peers, reach, slowness);
         watch.thread.start();
         return watch;
     }
 
     private void run() {
         try {
-            Deadline election = Deadline.in(PATIENCE);
+            Deadline election = patience(0);
             while (!closed.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                 if (!leaderless.getAsBoolean()) {
-                    election = Deadline.in(PATIENCE);
+                    election = patience(0);
                 }
-                if (leading.getAsBoolean() || election.passed()) {
+                boolean overdue = election.passed();
+                if (leading.getAsBoolean() || overdue) {
                     for (RaftStatus.Peer peer : peers.get()) {
-                        check(peer, election.passed() || !peer.reachable());
+                        check(peer, overdue || !peer.reachable());
                     }
-                } else {
+                } else if (!leaderless.getAsBoolean()) {
                     replaced.clear();
                 }
             }
@@ -83,29 +93,29 @@ final class StaleConnections implements AutoCloseable {
         }
     }
 
+    /// Fixed when the wait begins, and follows the slowness only so far: stale connections make elections fail too.
+    private Deadline patience(int doublings) {
+        return Deadline.in(
+                PATIENCE.multipliedBy(
+                        Math.max(1 << doublings, Math.min(MAX_FACTOR, slowness.factor()))));
+    }
+
     private void check(RaftStatus.Peer peer, boolean silent) {
-        Deadline patience = replaced.get(peer.id());
-        if (silent
-                && (patience == null || patience.passed())
-                && accepts(reach.apply(peer.address()))) {
+        Replaced last = replaced.get(peer.id());
+        if (!silent || !PeerProbe.accepts(reach.apply(peer.address()))) {
+            replaced.remove(peer.id());
+        } else if (last == null || last.patience().passed()) {
             LOG.info(
                     "replacing the connection to manager {}: it is silent, but can be reached",
                     peer.id());
-            replaced.put(peer.id(), Deadline.in(PATIENCE));
+            int doublings = last == null ? 0 : Math.min(MAX_DOUBLINGS, last.doublings() + 1);
+
+            replaced.put(peer.id(), new Replaced(doublings, patience(doublings)));
             server.getServerRpc()
                     .handleException(
                             RaftPeerId.valueOf(peer.id().value()),
                             new IOException("no answer on this connection"),
                             true);
-        }
-    }
-
-    private static boolean accepts(String address) {
-        try (var socket = new Socket()) {
-            socket.connect(PeerResolver.resolve(address), (int) CONNECT.toMillis());
-            return true;
-        } catch (IOException _) {
-            return false;
         }
     }
 

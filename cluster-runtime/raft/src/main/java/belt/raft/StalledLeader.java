@@ -25,12 +25,18 @@ final class StalledLeader implements AutoCloseable {
     private final BooleanSupplier unready;
     private final Supplier<Position> position;
     private final Runnable stepDown;
+    private final Slowness slowness;
     private final CountDownLatch closed = new CountDownLatch(1);
     private @Nullable Position last;
     private long sinceNanos;
 
     /// @param unready whether this manager is elected, and not yet the leader
-    StalledLeader(BooleanSupplier unready, Supplier<Position> position, Runnable stepDown) {
+    StalledLeader(
+            BooleanSupplier unready,
+            Supplier<Position> position,
+            Runnable stepDown,
+            Slowness slowness) {
+        this.slowness = slowness;
         this.unready = unready;
         this.position = position;
         this.stepDown = stepDown;
@@ -61,10 +67,10 @@ final class StalledLeader implements AutoCloseable {
         if (now == null || !now.equals(last)) {
             last = now;
             sinceNanos = nowNanos;
-        } else if (nowNanos - sinceNanos > PATIENCE.toNanos()) {
+        } else if (nowNanos - sinceNanos > slowness.stretch(PATIENCE).toNanos()) {
             LOG.warn(
                     "stepping down: elected, but no progress for {} s at {}",
-                    PATIENCE.toSeconds(),
+                    Duration.ofNanos(nowNanos - sinceNanos).toSeconds(),
                     now);
             logThreads();
             last = null;

@@ -21,13 +21,16 @@ final class StatusView {
     private final StateFolder folder;
     private final StoreMachine machine;
     private final Leadership leadership;
+    private final SlownessDetector detector;
 
     StatusView(
             RaftServer.Division division,
             RaftSettings settings,
             StateFolder folder,
             StoreMachine machine,
-            Leadership leadership) {
+            Leadership leadership,
+            SlownessDetector detector) {
+        this.detector = detector;
         this.division = division;
         this.settings = settings;
         this.folder = folder;
@@ -85,13 +88,13 @@ final class StatusView {
             return;
         }
         @Nullable Duration last = heard.get(peer.getId().toString());
-        Duration limit = settings.elections().max().multipliedBy(2);
+        var id = new NodeId(peer.getId().toString());
         peers.add(
                 new RaftStatus.Peer(
-                        new NodeId(peer.getId().toString()),
+                        id,
                         peer.getAddress(),
                         last,
-                        last == null || last.compareTo(limit) <= 0));
+                        last == null || detector.isReachable(id, last)));
     }
 
     private Map<String, Duration> lastContacts() {

@@ -1,10 +1,13 @@
 package belt.raft;
 
+import belt.core.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -16,6 +19,7 @@ final class FlakyLink implements AutoCloseable {
     private final List<Socket> open = new CopyOnWriteArrayList<>();
     private volatile ServerSocket listener;
     private volatile Object age = new Object();
+    private volatile Duration delay = Duration.ZERO;
 
     FlakyLink(int target) throws IOException {
         this.target = target;
@@ -26,6 +30,11 @@ final class FlakyLink implements AutoCloseable {
 
     int port() {
         return port;
+    }
+
+    /// Holds everything that it reads back for so long.
+    void delay(Duration time) {
+        delay = time;
     }
 
     void cut() throws IOException {
@@ -44,7 +53,13 @@ final class FlakyLink implements AutoCloseable {
                     try {
                         while (true) {
                             Socket client = from.accept();
-                            var server = new Socket(InetAddress.getLoopbackAddress(), target);
+                            Socket server;
+                            try {
+                                server = new Socket(InetAddress.getLoopbackAddress(), target);
+                            } catch (ConnectException _) {
+                                client.close();
+                                continue;
+                            }
                             open.addAll(List.of(client, server));
                             copy(client, server);
                             copy(server, client);
@@ -63,13 +78,14 @@ final class FlakyLink implements AutoCloseable {
                     try {
                         int count = from.getInputStream().read(bytes);
                         while (count >= 0 && mine.equals(age)) {
+                            Deadline.in(delay).pause(delay);
                             to.getOutputStream().write(bytes, 0, count);
                             count = from.getInputStream().read(bytes);
                         }
                         if (mine.equals(age)) {
                             to.close();
                         }
-                    } catch (IOException _) {
+                    } catch (IOException | InterruptedException _) {
                         // closed
                     }
                 });

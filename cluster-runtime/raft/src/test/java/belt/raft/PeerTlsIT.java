@@ -130,7 +130,7 @@ class PeerTlsIT {
 
     private static void assertRefused(RaftSettings asking, TestManager asked, boolean refused) {
         var member = asked.settings.member();
-        var probe = new PeerProbe(asking);
+        var probe = new PeerProbe(asking, new Slowness(asking.elections().min()));
         if (refused) {
             assertThatThrownBy(() -> probe.requireGroup(member.id(), member.address()))
                     .isInstanceOf(BeltException.Unreachable.class);

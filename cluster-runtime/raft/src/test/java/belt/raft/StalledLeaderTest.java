@@ -7,6 +7,7 @@ import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class StalledLeaderTest {
+    private final Slowness slowness = new Slowness(Duration.ofSeconds(1));
     private long second;
     private int steppedDown;
 
@@ -15,7 +16,8 @@ class StalledLeaderTest {
                 new StalledLeader(
                         () -> unready,
                         () -> new StalledLeader.Position(7, 100, applied.applyAsLong(second)),
-                        () -> steppedDown++);
+                        () -> steppedDown++,
+                        slowness);
         for (second = 0; second < 60; second++) {
             stalled.check(Duration.ofSeconds(second).toNanos());
         }
@@ -36,6 +38,13 @@ class StalledLeaderTest {
     @Test
     void anIdleLeaderIsLeftAlone() {
         aMinute(false, _ -> 100);
+        assertThat(steppedDown).isZero();
+    }
+
+    @Test
+    void aSlowOneGetsMoreTime() {
+        slowness.electionFailed(0);
+        aMinute(true, now -> now / 25);
         assertThat(steppedDown).isZero();
     }
 }
