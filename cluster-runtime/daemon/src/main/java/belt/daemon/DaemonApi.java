@@ -83,7 +83,8 @@ record DaemonApi(
                         () -> runtime.description().engine()),
                 new DaemonLogs(node, config.builtIn().logDir()),
                 new LeaderForwarder(
-                        new ForwardingTls(config, identity), config.timers().leaderWait()),
+                        new ForwardingTls(config, identity),
+                        () -> node.leaderWait(config.timers().leaderWait())),
                 own,
                 clock,
                 runtime.containerNetworks(node),

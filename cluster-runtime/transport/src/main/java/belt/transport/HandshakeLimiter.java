@@ -29,6 +29,11 @@ final class HandshakeLimiter {
         }
     }
 
+    /// Whether others wait for a place.
+    synchronized boolean isCrowded() {
+        return !waiting.isEmpty();
+    }
+
     private synchronized boolean takePlace(Runnable admitted) {
         if (free == 0) {
             waiting.add(admitted);

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /// The first handler of an accepted connection. It costs next to nothing until the peer has sent the first byte of a
 /// TLS handshake; then it waits for the {@link HandshakeLimiter}, adds TLS to the pipeline and removes itself. So idle
 /// connections do not delay active ones. The deadline applies to the first byte, and again to the handshake; the time
-/// in the queue does not count.
+/// in the queue does not count. A handshake that keeps nobody waiting gets it several times: its peer may be slow.
 final class TlsAcceptor extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(TlsAcceptor.class);
 
@@ -29,12 +29,15 @@ final class TlsAcceptor extends ChannelInboundHandlerAdapter {
     private static final int MAX_HELD_BYTES = 4096;
     private static final int MAX_HELD_READS = 3;
 
+    private static final int MAX_EXTENSIONS = 5;
+
     private final HandshakeLimiter handshakes;
     private final Supplier<SslHandler> tls;
     private final Supplier<ChannelHandler> last;
     private final Duration deadline;
     private final ArrayDeque<Object> held = new ArrayDeque<>(2);
     private int heldBytes;
+    private int extensions;
     private @Nullable Future<?> timer;
 
     /// @param tls creates the TLS handler once the handshake may start
@@ -82,6 +85,7 @@ final class TlsAcceptor extends ChannelInboundHandlerAdapter {
         }
         startTimer(context);
         var ssl = tls.get();
+        ssl.setHandshakeTimeoutMillis(0); // the timer here decides
         ssl.handshakeFuture().addListener(_ -> stopTimer());
         ssl.handshakeFuture().addListener(_ -> handshakes.leave()); // also when the channel closes
         channel.pipeline().addLast(ssl).addLast(last.get());
@@ -117,7 +121,12 @@ final class TlsAcceptor extends ChannelInboundHandlerAdapter {
     private void expire(ChannelHandlerContext context) {
         var pipeline = context.channel().pipeline();
         var ssl = pipeline.get(SslHandler.class);
-        if (ssl == null || !ssl.handshakeFuture().isSuccess()) {
+        if (ssl != null
+                && !ssl.handshakeFuture().isDone()
+                && !handshakes.isCrowded()
+                && extensions++ < MAX_EXTENSIONS) {
+            startTimer(context);
+        } else if (ssl == null || !ssl.handshakeFuture().isSuccess()) {
             LOG.debug(
                     "TLS handshake of {} not completed within {}",
                     context.channel().remoteAddress(),

@@ -74,10 +74,10 @@ final class ManagerList {
 
     /// How long to wait for a session with this manager. If thousands of nodes queue for a handshake and all give up
     /// before their turn, none ever gets one. So it doubles for as long as the others name this one as
-    /// their leader, and is short while another manager is more promising.
+    /// their leader or all are that slow, and is short while another manager is more promising.
     Duration timeout(ManagerAddress manager) {
         int timedOut = timeouts.getOrDefault(manager, 0);
-        if (isPreferred(manager) || all.size() == 1) {
+        if (isPreferred(manager) || all.size() == 1 || timeouts.keySet().containsAll(all)) {
             return SHORTEST_TIMEOUT.multipliedBy(2L << Math.min(timedOut, MAX_DOUBLINGS));
         }
         return SHORTEST_TIMEOUT.multipliedBy(timedOut > 0 && anyAnswers() ? 1 : 2);

@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,6 +87,13 @@ public final class Dispatcher implements AutoCloseable {
         this.watch = store.watch(_ -> {});
         this.heartbeatReply = new Message.HeartbeatReply(heartbeat());
         this.thread = Thread.ofPlatform().name("dispatcher").daemon(true).unstarted(this::loop);
+    }
+
+    /// Gives nodes more time to come over to a slow leader; called before {@link #start}.
+    ///
+    /// @param slowness lengthens a time by as much as the managers are slow
+    public void follow(UnaryOperator<Duration> slowness) {
+        liveness.follow(slowness);
     }
 
     /// Starts the dispatcher. Known nodes have a grace period from now on to connect.

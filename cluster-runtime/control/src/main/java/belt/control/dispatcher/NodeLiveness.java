@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,10 +40,14 @@ final class NodeLiveness {
 
     static final int OVERLOAD_FACTOR = 4;
 
+    /// Heartbeat periods for the first greeting of a node that has joined.
+    static final int STARTING_BEATS = 36;
+
     private final Store store;
     private final Proposer proposer;
     private final DispatcherSettings settings;
     private final RestartGrace restarts = new RestartGrace();
+    private final LateHeartbeats delays = new LateHeartbeats();
     private final Map<NodeId, Long> lastSeen = new HashMap<>();
     private final Map<NodeId, Long> downSince = new HashMap<>();
 
@@ -55,9 +60,13 @@ final class NodeLiveness {
     /// Nodes that were not heard since this manager became leader, or was stopped for long.
     private final Set<NodeId> awaited = new HashSet<>();
 
+    /// Nodes that have joined under this leader and not greeted yet. They have no tasks, and much to start.
+    private final Set<NodeId> starting = new HashSet<>();
+
     /// Nodes that are READY at the next {@link #flush}.
     private final List<SoftChange.NodeSeen> arrived = new ArrayList<>();
 
+    private UnaryOperator<Duration> stretch = UnaryOperator.identity();
     private long lastArrival;
     private long lastCheck;
     private long overloadedUntil;
@@ -75,6 +84,11 @@ final class NodeLiveness {
 
     static String removedText(NodeId id) {
         return "Permission denied: node " + id + " was removed from swarm";
+    }
+
+    /// @param slowness lengthens a time by as much as the managers are slow
+    void follow(UnaryOperator<Duration> slowness) {
+        stretch = slowness;
     }
 
     void begin(long nowNanos, Duration period) {
@@ -105,6 +119,7 @@ final class NodeLiveness {
         }
         // it stays awaited until its next message: it may have given this stream up already
         lastSeen.put(node.id(), nowNanos);
+        starting.remove(node.id());
         var actions = new ArrayList<Action>();
         boolean proposed = proposedDown.remove(node.id());
         boolean returns = proposed || node.status().state() == NodeState.DOWN;
@@ -160,12 +175,17 @@ final class NodeLiveness {
 
     void seen(NodeId id, long nowNanos) {
         awaited.remove(id);
-        lastSeen.put(id, nowNanos);
+        Long before = lastSeen.put(id, nowNanos);
+        if (before != null) {
+            delays.arrived(id, nowNanos - before - longestPeriod.toNanos(), nowNanos);
+        }
     }
 
     void forget(NodeId id) {
         lastSeen.remove(id);
         restarts.forget(id);
+        delays.forget(id);
+        starting.remove(id);
         awaited.remove(id);
         downSince.remove(id);
         proposedDown.remove(id);
@@ -209,10 +229,8 @@ final class NodeLiveness {
                                 .filter(node -> node.status().state() != NodeState.DOWN)
                                 .filter(node -> node.membership() == Membership.ACCEPTED)
                                 .filter(node ->
-                                        nowNanos
-                                                        - lastSeen.computeIfAbsent(
-                                                                node.id(), _ -> nowNanos)
-                                                > restarts.nanos(node, grace, nowNanos))
+                                        silence(node.id(), nowNanos)
+                                                > allowed(node, grace, nowNanos))
                                 .filter(node -> !proposedDown.contains(node.id()))
                                 .filter(node -> !(arriving && awaited.contains(node.id())))
                                 .toList());
@@ -225,11 +243,36 @@ final class NodeLiveness {
                     "node {} ({}) is down: no heartbeat for {}",
                     node.id(),
                     node.description().hostname(),
-                    Duration.ofNanos(restarts.nanos(node, grace, nowNanos)));
+                    Duration.ofNanos(allowed(node, grace, nowNanos)));
             down(node.id(), why, nowNanos);
         }
         orphan(nowNanos);
         return silent.stream().map(Node::id).toList();
+    }
+
+    private long silence(NodeId id, long nowNanos) {
+        Long seen = lastSeen.get(id);
+        if (seen == null) {
+            lastSeen.put(id, nowNanos);
+            starting.add(id);
+            return 0;
+        }
+        return nowNanos - seen;
+    }
+
+    /// How long a node may be silent, in nanoseconds.
+    private long allowed(Node node, long grace, long nowNanos) {
+        long most = longestPeriod.toNanos() * settings.graceBeats() * OVERLOAD_FACTOR;
+        // a slow leader needs long for the handshakes of those that come over to it
+        long usual =
+                awaited.contains(node.id())
+                        ? stretch.apply(Duration.ofNanos(grace)).toNanos()
+                        : grace;
+        long own =
+                starting.contains(node.id()) && node.status().state() != NodeState.READY
+                        ? longestPeriod.toNanos() * STARTING_BEATS
+                        : Math.min(most, usual + delays.extraNanos(node.id(), nowNanos));
+        return restarts.nanos(node, own, nowNanos);
     }
 
     /// Nodes hear of a shorter period only with the answer to their next heartbeat.

@@ -210,6 +210,42 @@ class NodeLivenessTest {
         assertThat(state()).isEqualTo(NodeState.DOWN);
     }
 
+    @Test
+    void aNodeWhoseHeartbeatWasLateMayBeSilentForLongerForAWhile() {
+        pass(PERIOD.plusSeconds(3), () -> {});
+        liveness.seen(id, now);
+        beSilent();
+        beSilent();
+        assertThat(state()).isEqualTo(NodeState.READY);
+
+        pass(LateHeartbeats.MEMORY, () -> liveness.seen(id, now));
+        beSilent();
+        assertThat(state()).isEqualTo(NodeState.DOWN);
+    }
+
+    @Test
+    void aNodeThatHasJustJoinedGetsLongerForItsFirstGreeting() {
+        id = cluster.join(Specs.node("new")).id();
+        cluster.store.resetSoft();
+        beSilent();
+        beSilent();
+        assertThat(state()).isNotEqualTo(NodeState.DOWN);
+
+        pass(PERIOD.multipliedBy(NodeLiveness.STARTING_BEATS), () -> {});
+        assertThat(state()).isEqualTo(NodeState.DOWN);
+    }
+
+    @Test
+    void aSlowLeaderThatIsNewWaitsLongerForItsNodes() {
+        liveness.follow(time -> time.multipliedBy(3));
+        liveness.begin(now, PERIOD);
+        pass(Duration.ofSeconds(55), () -> {});
+        assertThat(state()).isEqualTo(NodeState.READY);
+
+        beSilent();
+        assertThat(state()).isEqualTo(NodeState.DOWN);
+    }
+
     private void announceRestart() {
         Node node = cluster.node(id);
         var spec =

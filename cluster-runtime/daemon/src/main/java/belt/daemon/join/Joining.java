@@ -32,7 +32,9 @@ import org.jspecify.annotations.Nullable;
 /// sends the token and a certificate request. A manager that is not the leader returns the leader's address. Public for
 /// the simulator, whose nodes join as real ones do.
 public final class Joining {
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    /// For each answer of a manager that has accepted the connection, and so is slow at worst.
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
     private static final int MAX_CALLS = 8;
 
     /// Temporary refusals: the request may succeed later.
@@ -151,7 +153,8 @@ public final class Joining {
     }
 
     private DialOptions options(String remote, JoinToken token) {
-        return DialOptions.joining(resolvable(remote), new TokenCheck(token, clock));
+        return DialOptions.joining(resolvable(remote), new TokenCheck(token, clock))
+                .within(TIMEOUT, DialOptions.DEADLINE);
     }
 
     private static Message message(Request spec, JoinToken token, CertificateRequest request) {

@@ -46,6 +46,9 @@ public final class ClusterNode implements AutoCloseable {
     private static final Duration READY = Duration.ofSeconds(20);
     private static final Duration LEAVING = Duration.ofSeconds(30);
 
+    /// The only manager waits for nobody but itself, however slow it is.
+    private static final Duration OWN_LOG = Duration.ofMinutes(5);
+
     private final OwnAddresses addresses;
     private final NodeRuntime runtime;
     private final Consumer<BeltException> fatal;
@@ -120,6 +123,11 @@ public final class ClusterNode implements AutoCloseable {
 
     public Optional<ManagerRole> manager() {
         return nodeRoles.manager();
+    }
+
+    /// See {@link ManagerRole#leaderWait}.
+    public Duration leaderWait(Duration usual) {
+        return manager().map(role -> role.leaderWait(usual)).orElse(usual);
     }
 
     public Optional<WorkerRole> worker() {
@@ -320,14 +328,14 @@ public final class ClusterNode implements AutoCloseable {
     /// Stores the actions once this manager, the only one, is the leader.
     private void settle(Supplier<List<Action>> actions) throws InterruptedException {
         ManagerRole activeRole = nodeRoles.requireManager();
-        Deadline deadline = Deadline.in(READY);
+        Deadline deadline = Deadline.in(OWN_LOG);
         if (!deadline.await(Duration.ofMillis(10), () -> activeRole.raft().isLeader())) {
             throw new BeltException.OperationFailed(
                     DaemonProblem.NOT_LEADER,
-                    "the cluster's log did not start within " + READY.toSeconds() + " s");
+                    "the cluster's log did not start within " + OWN_LOG.toSeconds() + " s");
         }
         try {
-            activeRole.raft().propose(actions.get()).get(READY.toSeconds(), TimeUnit.SECONDS);
+            activeRole.raft().propose(actions.get()).get(OWN_LOG.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | java.util.concurrent.TimeoutException e) {
             throw new BeltException.OperationFailed(
                     DaemonProblem.NOT_LEADER,

@@ -6,6 +6,7 @@ import belt.daemon.config.DaemonProblem;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.Role;
+import belt.raft.RaftNode;
 import belt.store.Action;
 import belt.store.Store;
 import java.time.Duration;
@@ -38,7 +39,14 @@ public final class ForceNewCluster {
             return;
         }
         Deadline.in(SILENCE).await(LOOK, () -> activeRole.raft().leader().isEmpty());
-        Optional<NodeId> leader = activeRole.raft().awaitLeader(ELECTION);
+        // the time grows while elections fail among managers that are there
+        RaftNode raft = activeRole.raft();
+        Duration waited = Duration.ZERO;
+        Optional<NodeId> leader;
+        do {
+            leader = raft.awaitLeader(ELECTION);
+            waited = waited.plus(ELECTION);
+        } while (leader.isEmpty() && waited.compareTo(raft.stretch(ELECTION)) < 0);
         if (leader.isPresent()) {
             throw new BeltException.Refused(
                     DaemonProblem.LEADER_THERE,

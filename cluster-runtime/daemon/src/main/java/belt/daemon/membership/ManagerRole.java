@@ -46,6 +46,7 @@ import org.slf4j.LoggerFactory;
 public final class ManagerRole implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ManagerRole.class);
     private static final Duration HAND_OVER = Duration.ofSeconds(5);
+    private static final Duration TAKING_OVER = Duration.ofMinutes(2);
 
     /// Handles events of the log that concern the whole node.
     public interface Owner {
@@ -215,6 +216,11 @@ public final class ManagerRole implements AutoCloseable {
         return clock;
     }
 
+    /// How long a request waits for a leader: longer among slow managers, and at one that is elected and starts its loops.
+    public Duration leaderWait(Duration usual) {
+        return raft.isLeader() ? TAKING_OVER : raft.stretch(usual);
+    }
+
     /// What runs only on the leader; empty if this manager does not lead.
     public Optional<LeaderRole> leader() {
         return Optional.ofNullable(leading.get());
@@ -230,6 +236,7 @@ public final class ManagerRole implements AutoCloseable {
                         self,
                         dispatching,
                         clock);
+        role.dispatcher().follow(raft::stretch);
         role.start();
         leading.set(role);
         port.lead(role);

@@ -34,7 +34,7 @@ public final class LeaderForwarder {
     private static final int IDLE_CONNECTIONS = 8;
 
     private final Supplier<SSLContext> context;
-    private final Duration timeout;
+    private final Supplier<Duration> timeout;
     private final ConcurrentLinkedDeque<Kept> idle = new ConcurrentLinkedDeque<>();
 
     private record Kept(InetSocketAddress leader, SSLContext context, Upstream upstream) {}
@@ -43,13 +43,18 @@ public final class LeaderForwarder {
     ///     context are not reused
     /// @param timeout how long a request waits while there is no reachable leader
     public LeaderForwarder(Supplier<SSLContext> context, Duration timeout) {
+        this(context, () -> timeout);
+    }
+
+    /// With a timeout that follows the time that elections take.
+    public LeaderForwarder(Supplier<SSLContext> context, Supplier<Duration> timeout) {
         this.context = context;
         this.timeout = timeout;
     }
 
     /// How long a request waits while there is no reachable leader.
     public Duration timeout() {
-        return timeout;
+        return timeout.get();
     }
 
     /// Forwards one request.
@@ -74,7 +79,7 @@ public final class LeaderForwarder {
         byte[] read = exchange.bodyRead();
         ByteBuffer body = read == null ? null : ByteBuffer.wrap(read);
         Relay relay =
-                new Relay(exchange, new ToLeader(leader, context.get()), target, body)
+                new Relay(exchange, new ToLeader(leader, context.get(), stillLeader), target, body)
                         .with(MARK, Integer.toString(hops + 1))
                         .with(AUTHOR, encoded(author.name()))
                         .with(COMMAND, encoded(author.command()));
@@ -102,7 +107,7 @@ public final class LeaderForwarder {
             throws Silent, IOException {
         // a previous leader must not forward this request: the next attempt finds the new one
         RequestHead head = new RequestHead(method, target).header(MARK, Integer.toString(MAX_HOPS));
-        Upstream upstream = new ToLeader(leader, context.get()).dial();
+        Upstream upstream = new ToLeader(leader, context.get(), stillLeader).dial();
         try (Watchdog _ = new Watchdog(upstream, stillLeader)) {
             return Engine.ask(upstream, head, body == null ? null : ByteBuffer.wrap(body));
         } catch (IOException e) {
@@ -131,8 +136,10 @@ public final class LeaderForwarder {
     private final class ToLeader implements Relay.Dialer {
         private final InetSocketAddress leader;
         private final SSLContext tls;
+        private final BooleanSupplier stillLeader;
 
-        ToLeader(InetSocketAddress leader, SSLContext tls) {
+        ToLeader(InetSocketAddress leader, SSLContext tls, BooleanSupplier stillLeader) {
+            this.stillLeader = stillLeader;
             this.leader = leader;
             this.tls = tls;
         }
@@ -140,7 +147,7 @@ public final class LeaderForwarder {
         @Override
         public Upstream dial() throws Silent {
             try {
-                return TcpUpstream.connect(leader, tls, CONNECT_LIMIT);
+                return TcpUpstream.connect(leader, tls, CONNECT_LIMIT, stillLeader);
             } catch (IOException e) {
                 throw new Silent(leader, e);
             }

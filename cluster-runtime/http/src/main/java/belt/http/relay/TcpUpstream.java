@@ -5,8 +5,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -31,12 +33,14 @@ final class TcpUpstream implements Upstream {
 
     /// Connects over TLS 1.3. Whose certificate is accepted is up to the context alone.
     ///
-    /// @param limit for the connection, and again for each step of the handshake
-    static TcpUpstream connect(InetSocketAddress address, SSLContext context, Duration limit)
+    /// @param limit for the connection
+    /// @param expected asked whenever the handshake has been silent for that long: whether to wait on
+    static TcpUpstream connect(
+            InetSocketAddress address, SSLContext context, Duration limit, BooleanSupplier expected)
             throws IOException {
         SSLParameters parameters = new SSLParameters();
         parameters.setProtocols(new String[] {"TLSv1.3"});
-        return connect(address, context, parameters, limit);
+        return connect(address, context, parameters, limit, expected);
     }
 
     /// Connects over TLS.
@@ -44,6 +48,16 @@ final class TcpUpstream implements Upstream {
     /// @param limit for the connection, and again for each step of the handshake
     static TcpUpstream connect(
             InetSocketAddress address, SSLContext context, SSLParameters parameters, Duration limit)
+            throws IOException {
+        return connect(address, context, parameters, limit, () -> false);
+    }
+
+    private static TcpUpstream connect(
+            InetSocketAddress address,
+            SSLContext context,
+            SSLParameters parameters,
+            Duration limit,
+            BooleanSupplier expected)
             throws IOException {
         Socket plain = open(address, limit);
         try {
@@ -57,12 +71,25 @@ final class TcpUpstream implements Upstream {
                                             true);
             socket.setSSLParameters(parameters);
             socket.setSoTimeout(Math.toIntExact(limit.toMillis()));
-            socket.startHandshake();
+            shakeHands(socket, expected);
             socket.setSoTimeout(0);
             return new TcpUpstream(plain, socket);
         } catch (IOException e) {
             plain.close();
             throw e;
+        }
+    }
+
+    private static void shakeHands(SSLSocket socket, BooleanSupplier expected) throws IOException {
+        while (true) {
+            try {
+                socket.startHandshake();
+                return;
+            } catch (SocketTimeoutException e) {
+                if (!expected.getAsBoolean()) {
+                    throw e;
+                }
+            }
         }
     }
 

@@ -47,10 +47,10 @@ public final class LeaderGate {
 
     Router.RouteHandler onLeader(OnLeader handler) {
         return (exchange, parts) -> {
-            Deadline deadline = Deadline.in(lastWaitTimedOut ? Duration.ZERO : forwarder.timeout());
+            var wait = new LeaderWait();
             ApiError trouble = attempt(handler, exchange, parts);
             while (trouble != null) {
-                if (!deadline.pause(LOOK)) {
+                if (!wait.pause()) {
                     lastWaitTimedOut = true;
                     throw trouble;
                 }
@@ -108,6 +108,19 @@ public final class LeaderGate {
         return null;
     }
 
+    /// The wait of one request. Its limit may grow meanwhile.
+    private final class LeaderWait {
+        private final boolean hopeless = lastWaitTimedOut;
+        private final long begunNanos = System.nanoTime();
+
+        /// @return false, at once, if the time is over
+        boolean pause() throws InterruptedException {
+            return !hopeless
+                    && Deadline.in(forwarder.timeout().minusNanos(System.nanoTime() - begunNanos))
+                            .pause(LOOK);
+        }
+    }
+
     private boolean follows(InetSocketAddress leader) {
         return node.standing() instanceof LocalNode.Standing.Following(_, var now)
                 && now.equals(leader);
@@ -140,7 +153,7 @@ public final class LeaderGate {
             byte @Nullable [] body,
             Here<LocalNode.Standing.Leading> here)
             throws IOException, InterruptedException {
-        Deadline deadline = Deadline.in(lastWaitTimedOut ? Duration.ZERO : forwarder.timeout());
+        var wait = new LeaderWait();
         do {
             switch (node.standing()) {
                 case LocalNode.Standing.Leading leading -> {
@@ -170,7 +183,7 @@ public final class LeaderGate {
                     return Optional.empty();
                 }
             }
-        } while (deadline.pause(LOOK));
+        } while (wait.pause());
         lastWaitTimedOut = true;
         throw leaderless();
     }
