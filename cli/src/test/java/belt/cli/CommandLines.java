@@ -27,6 +27,11 @@ final class CommandLines {
             return names.contains(two) ? two : words.getFirst();
         }
 
+        /// The exit code with `--plan`. Kernel values cannot be read from machines that nobody can log in to.
+        int planExit() {
+            return kind == Kind.REFUSES ? 2 : command().equals("tune") ? 7 : 0;
+        }
+
         /// The words that carry it out without a question.
         String[] acting(String... before) {
             var words = new ArrayList<>(List.of(before));

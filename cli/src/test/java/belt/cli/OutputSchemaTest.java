@@ -107,6 +107,7 @@ class OutputSchemaTest {
         return CommandLines.ROWS.stream()
                 .filter(row ->
                         List.of(kinds).contains(row.kind())
+                                && row.planExit() == 0
                                 && !TEXT.matcher(row.command()).matches())
                 .sorted(Comparator.comparing(Row::kind))
                 .toList();

@@ -51,7 +51,7 @@ class PlanTest {
                         DynamicTest.dynamicTest(
                                 row.line(),
                                 () -> {
-                                    int exit = row.kind() == Kind.REFUSES ? 2 : 0;
+                                    int exit = row.planExit();
                                     Map<String, String> before = world.files();
                                     changesNothing(before, exit, row.words("--plan"));
                                     if (row.kind() == Kind.REFUSES) {

@@ -63,6 +63,7 @@ final class Tune implements Command {
         boolean back = call.has(revert);
         if (call.planning()) {
             read.forEach(outcome -> plan(call, outcome, back));
+            OutcomeSummary.require(read, "could not be read");
             return Exit.DONE;
         }
         Map<String, TunedNode> before =
@@ -119,10 +120,8 @@ final class Tune implements Command {
 
     private static void plan(Call call, Outcome<TunedNode> outcome, boolean back) {
         switch (outcome) {
-            case Outcome.Failed<TunedNode>(var node, var problem) -> {
-                call.out().plan("~ node " + node + "  unknown: it cannot be read");
-                call.out().warn(String.valueOf(problem.getMessage()));
-            }
+            case Outcome.Failed<TunedNode>(var node, _) ->
+                    call.out().plan("~ node " + node + "  unknown: it cannot be read");
             case Outcome.Done<TunedNode>(_, var tuned) ->
                     lines(tuned, back).forEach(call.out()::plan);
         }
