@@ -90,6 +90,10 @@ public enum Cause implements ProblemCode {
             "no-quorum",
             "the managers have no leader, so the cluster accepts no changes",
             "belt help doctor.no-quorum"),
+    INCONCLUSIVE(
+            "inconclusive",
+            "the node is too slow to tell whether packets are lost",
+            "belt ssh NODE top -bn1"),
     PORT_TAKEN(
             "port-taken",
             "another program of the node has the published port",

@@ -5,6 +5,8 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// What is wrong with the networks of a cluster.
 ///
@@ -29,7 +31,13 @@ public record Diagnosis(List<String> nodes, List<Path> paths, List<Finding> find
             boolean firewall) {
         var all = new ArrayList<>(unexamined);
         var nodeCauses = new NodeCauses(nodes);
-        PathCauses pathCauses = PathCauses.of(nodes);
+        Set<String> slow =
+                unexamined.stream()
+                        .filter(each -> each.cause() == Cause.INCONCLUSIVE)
+                        .flatMap(each -> each.nodes().stream())
+                        .collect(Collectors.toSet());
+        PathCauses pathCauses =
+                PathCauses.of(nodes.stream().filter(each -> !slow.contains(each.name())).toList());
         var blocked = new HashSet<Integer>();
         for (ExaminedNode node : nodes) {
             Optional<Finding> blocking =

@@ -34,13 +34,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Asks nodes what they know, and lets them all probe each other at the same time.
 public final class Examination {
-    /// How long nodes send and listen. They begin within a fraction of a second.
+    /// How long nodes send and listen. Healthy ones begin within a fraction of a second.
     private static final Duration WINDOW = Duration.ofSeconds(3);
 
     private static final Duration BRIEF_WINDOW = Duration.ofSeconds(1);
@@ -85,9 +86,14 @@ public final class Examination {
 
     /// A node that answered.
     private record Known(
-            int number, Machine machine, NodeInfo info, NetworkFacts facts, Duration ahead) {
+            int number,
+            Machine machine,
+            NodeInfo info,
+            NetworkFacts facts,
+            Duration ahead,
+            Duration uncertainty) {
         Known numbered(int place) {
-            return new Known(place, machine, info, facts, ahead);
+            return new Known(place, machine, info, facts, ahead, uncertainty);
         }
     }
 
@@ -114,21 +120,20 @@ public final class Examination {
             say(
                     "nodes of different sites that share no network have no tunnel, and are not probed");
         }
-        Map<Integer, PathReport> reports = probe(known, pairs, mtu, unexamined);
-        if (reports.values().stream().anyMatch(each -> isIncomplete(each, mtu))) {
-            // a busy node may have missed the window
-            clusterContext.invocation().out().detail("not all probes arrived: " + reports);
-            probe(known, pairs, mtu, new ArrayList<>())
-                    .forEach((number, second) ->
-                            reports.computeIfPresent(number, (_, first) -> merge(first, second)));
-        }
+        Map<Integer, PathReport> reports = probeUntilSure(known, pairs, mtu, unexamined);
         var nodes = new ArrayList<ExaminedNode>();
         for (Known each : known) {
             PathReport report = reports.get(each.number());
             if (report != null) {
                 String name = each.machine().name();
                 nodes.add(
-                        new ExaminedNode(each.number(), name, each.facts(), each.ahead(), report));
+                        new ExaminedNode(
+                                each.number(),
+                                name,
+                                each.facts(),
+                                each.ahead(),
+                                each.uncertainty(),
+                                report));
             }
         }
         if (leaderless.isEmpty() && !managers.isEmpty()) {
@@ -177,11 +182,16 @@ public final class Examination {
 
     /// As {@link #run}, after other examinations: open dashboards make them too, for some seconds at a time.
     public Diagnosis runInTurn(List<Machine> machines) throws InterruptedException {
-        Deadline deadline = Deadline.in(Duration.ofSeconds(30));
+        Deadline deadline = Deadline.in(clusterContext.invocation().limits().timeout());
+        boolean said = false;
         while (true) {
             try {
                 return run(machines);
             } catch (BeltException.Conflict e) {
+                if (!said) {
+                    said = true;
+                    say("waiting for another examination to end");
+                }
                 if (!deadline.pause(Duration.ofSeconds(1))) {
                     throw e.withRemedy("belt doctor");
                 }
@@ -313,8 +323,9 @@ public final class Examination {
         NodeInfo info = client.node();
         Instant asked = clock.instant();
         NetworkFacts facts = client.networkFacts();
-        Instant middle = asked.plus(Duration.between(asked, clock.instant()).dividedBy(2));
-        return new Known(0, machine, info, facts, Duration.between(middle, facts.time()));
+        Duration half = Duration.between(asked, clock.instant()).dividedBy(2);
+        return new Known(
+                0, machine, info, facts, Duration.between(asked.plus(half), facts.time()), half);
     }
 
     /// The cluster's records may know why a machine does not answer.
@@ -357,9 +368,37 @@ public final class Examination {
         return Finding.of(cause, List.of(node), node + ": " + problem.getMessage());
     }
 
-    private Map<Integer, PathReport> probe(
+    /// Repeats a probe of which something is missing, for longer if nodes were too slow for it.
+    private Map<Integer, PathReport> probeUntilSure(
             List<Known> known, ProbePeers pairs, int mtu, List<Finding> unexamined)
             throws InterruptedException {
+        ProbeRound round = probe(known, pairs, mtu, window, unexamined);
+        var reports = new LinkedHashMap<>(round.reports());
+        boolean brief = window.equals(BRIEF_WINDOW); // it only raises a suspicion
+        for (int done = 1;
+                reports.values().stream().anyMatch(each -> isIncomplete(each, mtu));
+                done++) {
+            clusterContext.invocation().out().detail("not all probes arrived: " + reports);
+            Duration next = brief ? window : round.nextWindow();
+            if (!next.equals(round.window())) {
+                say("nodes are slow: probing again for " + next.toSeconds() + " s");
+            } else if (done > 1) {
+                unexamined.addAll(brief ? List.of() : round.doubts());
+                break;
+            }
+            round = probe(known, pairs, mtu, next, new ArrayList<>());
+            round.reports()
+                    .forEach((number, later) ->
+                            reports.computeIfPresent(number, (_, first) -> merge(first, later)));
+        }
+        return reports;
+    }
+
+    private ProbeRound probe(
+            List<Known> known, ProbePeers pairs, int mtu, Duration length, List<Finding> unexamined)
+            throws InterruptedException {
+        long endNanos = System.nanoTime() + length.toNanos();
+        var lags = new ConcurrentHashMap<String, Duration>();
         int run = random.nextInt(Integer.MAX_VALUE);
         var jobs = new ArrayList<Fanout.Job<PathReport>>();
         for (Known each : known) {
@@ -371,11 +410,17 @@ public final class Examination {
                                             Function.identity(),
                                             peer -> known.get(peer - 1).facts().dataPath()));
             int port = each.facts().port();
-            var probe = new PathProbe(run, each.number(), port, mtu, window, peers);
+            var probe = new PathProbe(run, each.number(), port, mtu, length, peers);
             jobs.add(
                     new Fanout.Job<>(
                             each.machine().name(),
-                            () -> apis.of(each.machine()).probePaths(probe)));
+                            () -> {
+                                PathReport report = apis.of(each.machine()).probePaths(probe);
+                                lags.put(
+                                        each.machine().name(),
+                                        Duration.ofNanos(System.nanoTime() - endNanos));
+                                return report;
+                            }));
         }
         var reports = new LinkedHashMap<Integer, PathReport>();
         // all at once, whatever --parallel says: each hears only what the others send meanwhile
@@ -392,7 +437,7 @@ public final class Examination {
                 }
             }
         }
-        return reports;
+        return new ProbeRound(length, reports, lags);
     }
 
     private static boolean isIncomplete(PathReport report, int mtu) {

@@ -13,9 +13,15 @@ import java.util.Optional;
 /// @param name the machine's
 /// @param facts about its kernel
 /// @param ahead by how much its clock is ahead of the operator's
+/// @param uncertainty of that, in both directions: half of the time that its answer took
 /// @param paths what it heard from the others and reached
 public record ExaminedNode(
-        int number, String name, NetworkFacts facts, Duration ahead, PathReport paths) {
+        int number,
+        String name,
+        NetworkFacts facts,
+        Duration ahead,
+        Duration uncertainty,
+        PathReport paths) {
     /// The interface that has the advertised address.
     Optional<Address> advertised() {
         return facts.addresses().stream()

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// What is wrong with a node by itself, whatever arrives from others. Pure functions.
@@ -197,10 +198,15 @@ record NodeCauses(List<ExaminedNode> nodes) {
     }
 
     private Optional<Finding> clock(ExaminedNode node) {
-        Duration off = node.ahead().minus(usual());
-        if (off.abs().compareTo(CLOCK_TOLERANCE) <= 0) {
+        // each clock is known only to lie in a range, and so is what most of them show
+        Duration earliest = usual(each -> each.ahead().minus(each.uncertainty()));
+        Duration latest = usual(each -> each.ahead().plus(each.uncertainty()));
+        Duration allowed = CLOCK_TOLERANCE.plus(node.uncertainty());
+        if (node.ahead().minus(latest).compareTo(allowed) <= 0
+                && earliest.minus(node.ahead()).compareTo(allowed) <= 0) {
             return Optional.empty();
         }
+        Duration off = node.ahead().minus(usual(ExaminedNode::ahead));
         String where = off.isNegative() ? " s behind" : " s ahead of";
         return Optional.of(
                 Finding.of(
@@ -210,9 +216,9 @@ record NodeCauses(List<ExaminedNode> nodes) {
     }
 
     /// What most clocks show, the operator's among them.
-    private Duration usual() {
+    private Duration usual(Function<ExaminedNode, Duration> ahead) {
         List<Duration> all =
-                Stream.concat(Stream.of(Duration.ZERO), nodes.stream().map(ExaminedNode::ahead))
+                Stream.concat(Stream.of(Duration.ZERO), nodes.stream().map(ahead))
                         .sorted()
                         .toList();
         return all.get(all.size() / 2);

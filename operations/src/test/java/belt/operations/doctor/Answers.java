@@ -38,6 +38,7 @@ final class Answers {
         Usage connections = new Usage(100, 262_144, 0);
         Usage neighbours = new Usage(10, 1024, 0);
         Duration ahead = Duration.ofMillis(20);
+        Duration uncertainty = Duration.ZERO;
         final List<Address> addresses = new ArrayList<>();
         final List<Overlap> overlaps = new ArrayList<>();
         final List<Difference> differences = new ArrayList<>();
@@ -70,7 +71,7 @@ final class Answers {
                             tunnels);
             var managers = List.of(new Manager("id1", "10.77.1.1:2377", reachesManager));
             var report = new PathReport(tunnel, error, hearsDatagrams, heard, managers);
-            return new ExaminedNode(number, "node" + number, facts, ahead, report);
+            return new ExaminedNode(number, "node" + number, facts, ahead, uncertainty, report);
         }
     }
 
@@ -152,6 +153,10 @@ final class Answers {
     }
 
     Diagnosis diagnosis() {
+        return diagnosis(List.of());
+    }
+
+    Diagnosis diagnosis(List<Finding> known) {
         List<ExaminedNode> examined =
                 nodes.stream()
                         .map(node ->
@@ -160,7 +165,7 @@ final class Answers {
                                                 .map(each -> heard(each, node.number))
                                                 .toList()))
                         .toList();
-        return Diagnosis.of(examined, List.of(), managers, true);
+        return Diagnosis.of(examined, known, managers, true);
     }
 
     private boolean passes(int from, int to) {

@@ -11,6 +11,7 @@ import belt.client.NodeSummary;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -376,5 +377,33 @@ class DiagnosisTest {
                 "",
                 new NodeSummary.Standing(false, reachability),
                 JsonObject.empty());
+    }
+
+    @Test
+    void aSlowAnswerIsNoWrongClock() {
+        var answers = new Answers(3);
+        answers.node(3).ahead = Duration.ofSeconds(25);
+        answers.node(3).uncertainty = Duration.ofSeconds(26);
+        assertThat(answers.diagnosis().findings()).isEmpty();
+
+        answers.node(3).ahead = Duration.ofSeconds(40);
+        assertThat(answers.diagnosis().findings())
+                .extracting(Finding::cause)
+                .containsExactly(Cause.CLOCK_OFF);
+    }
+
+    @Test
+    void whatANodeMissedThatMayHaveBegunLateProvesNothing() {
+        var answers = new Answers(3).noFramesTo(3).noProbesTo(3);
+        var lags = Map.of("node1", Duration.ofMillis(300), "node3", Duration.ofSeconds(6));
+        var first = new ProbeRound(Duration.ofSeconds(3), Map.of(), lags);
+        assertThat(answers.diagnosis(first.doubts()).findings())
+                .extracting(Finding::cause)
+                .containsExactly(Cause.INCONCLUSIVE);
+
+        var longer = new ProbeRound(first.nextWindow(), Map.of(), lags);
+        assertThat(answers.diagnosis(longer.doubts()).findings())
+                .extracting(Finding::cause)
+                .containsExactly(Cause.UNREACHABLE);
     }
 }
