@@ -137,6 +137,13 @@ class NodeCommandsTest {
         assertThat(run.err).contains("node3 is no manager, node2 is: belt active node2");
     }
 
+    @Test
+    void aManagerHasNotJoinedBeforeItVotes() {
+        world.api().promoteNode2();
+        run.belt(8, "swarm", "join", "--manager", "--timeout", "1s", "node1", "node2");
+        assertThat(run.err).contains("until node2 votes as a manager");
+    }
+
     private void docker(String script) throws IOException {
         Path programs = Files.createDirectories(folder.resolve("bin"));
         Path docker = programs.resolve("docker");

@@ -207,6 +207,12 @@ public final class CannedApi implements AutoCloseable {
                 (path, answer) -> path.startsWith("/nodes") ? answer.replace(text, by) : answer);
     }
 
+    /// Gives node2 the role of a manager, and never a vote.
+    public void promoteNode2() {
+        changeNodes("\"Role\":\"worker\"", "\"Role\":\"manager\"");
+        manager(2, false);
+    }
+
     /// Marks node2 as down, with this message from the leader.
     public void loseNode2(String message) {
         for (String name : List.of("n2", "node2")) {

@@ -25,9 +25,6 @@ public final class ClusterClient implements AutoCloseable {
     /// The port of the API on every node.
     public static final int PORT = 2376;
 
-    /// How long a response may take, unless a caller says otherwise: joining takes long.
-    public static final Duration ANSWER = Duration.ofMinutes(2);
-
     private static final byte[] NOTHING = new byte[0];
     private static final int MAX_ATTEMPTS = 30;
     private static final Secret NO_LOGIN = Secret.of("");
@@ -41,7 +38,7 @@ public final class ClusterClient implements AutoCloseable {
     /// A client of a node. Nothing is sent yet.
     ///
     /// @param address the node's address, without a port
-    /// @param timeout for connecting; responses may take two minutes, since joining does
+    /// @param timeout for connecting, and for each answer
     public static ClusterClient of(Credentials credentials, String address, Duration timeout) {
         return of(credentials, address, PORT, timeout);
     }
@@ -49,34 +46,21 @@ public final class ClusterClient implements AutoCloseable {
     /// Like {@link #of(Credentials, String, Duration)}, with another port.
     public static ClusterClient of(
             Credentials credentials, String address, int port, Duration timeout) {
-        return of(credentials, address, port, timeout, ANSWER, "");
+        return of(credentials, address, port, Route.DIRECT, Patience.of(timeout, timeout), "");
     }
 
     /// Like the above, for one command.
     ///
-    /// @param answer how long a response may take
+    /// @param route may lead elsewhere than to the address
     /// @param command is kept in the cluster's history with what it changes; empty for none
     public static ClusterClient of(
             Credentials credentials,
             String address,
             int port,
-            Duration timeout,
-            Duration answer,
-            String command) {
-        return of(credentials, address, port, Route.DIRECT, timeout, answer, command);
-    }
-
-    /// Like the above, with a route that may lead elsewhere than to the address.
-    public static ClusterClient of(
-            Credentials credentials,
-            String address,
-            int port,
             Route route,
-            Duration timeout,
-            Duration answer,
+            Patience patience,
             String command) {
-        var waits = new Wire.Patience(timeout, answer);
-        return new ClusterClient(new Wire(credentials, address, port, route, waits, command));
+        return new ClusterClient(new Wire(credentials, address, port, route, patience, command));
     }
 
     /// `10.77.1.1:2376`.
@@ -99,7 +83,15 @@ public final class ClusterClient implements AutoCloseable {
 
     /// The node's membership, without any further information.
     public Standing ping() {
-        Wire.Reply reply = wire.ask("GET", "/_ping", NOTHING);
+        return standing(wire.ask("GET", "/_ping", NOTHING));
+    }
+
+    /// The same for those who ask several nodes, and do not depend on this one.
+    public Standing ping(Patience patience) {
+        return standing(wire.ask("GET", "/_ping", NOTHING, "", patience));
+    }
+
+    private static Standing standing(Wire.Reply reply) {
         return new Standing(
                 reply.header("swarm"),
                 reply.header("belt-leader").equals("none"),

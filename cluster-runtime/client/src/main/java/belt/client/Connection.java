@@ -3,6 +3,7 @@ package belt.client;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// One connection with the part of HTTP/1.1 that the Docker API uses: bodies with a length, chunked ones, and ones
 /// that end with the connection. Used by one request at a time.
@@ -39,20 +41,36 @@ final class Connection implements AutoCloseable {
     private final Link link;
     private final InputStream in;
 
+    /// Of the present request; null between two.
+    private @Nullable Patience patience;
+
     Connection(Link link) {
         this.link = link;
-        this.in = new BufferedInputStream(link.input(), 16384);
+        this.in = new BufferedInputStream(new PatientInput(link.input()), 16384);
+    }
+
+    /// Continues reads that time out. The buffer above it reads only blocks.
+    private final class PatientInput extends FilterInputStream {
+        PatientInput(InputStream raw) {
+            super(raw);
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            Patience.Read read = () -> super.read(bytes, offset, length);
+            return patience == null ? read.run() : patience.await(link, read);
+        }
     }
 
     /// Sends a request and reads the response's head.
-    Answer exchange(String method, String path, String host, byte[] body, Duration timeout)
+    Answer exchange(String method, String path, String host, byte[] body, Patience waits)
             throws IOException {
-        return exchange(method, path, host, body, timeout, "");
+        return exchange(method, path, host, body, waits, "");
     }
 
     /// Like the above, with additional header lines, each with its line end.
     Answer exchange(
-            String method, String path, String host, byte[] body, Duration timeout, String more)
+            String method, String path, String host, byte[] body, Patience waits, String more)
             throws IOException {
         var head = new StringBuilder(200);
         head.append(method).append(' ').append(path).append(" HTTP/1.1\r\nHost: ").append(host);
@@ -67,7 +85,8 @@ final class Connection implements AutoCloseable {
         var message = new ByteArrayOutputStream();
         message.write(head.toString().getBytes(StandardCharsets.US_ASCII));
         message.write(body);
-        link.limitReads(timeout);
+        patience = waits;
+        link.limitReads(waits.connect());
         link.output().write(message.toByteArray());
         link.output().flush();
         return answer(method);
@@ -75,6 +94,7 @@ final class Connection implements AutoCloseable {
 
     /// Whether the server has closed the connection since the last response. No other data is expected then.
     boolean hasEnded() {
+        patience = null;
         try {
             link.limitReads(Duration.ofMillis(1));
             in.read();

@@ -16,6 +16,11 @@ public interface Link extends AutoCloseable {
     /// @param timeout zero for none
     void limitReads(Duration timeout) throws IOException;
 
+    /// Whether the machine at the other end is still there. A link that ends by itself with its machine need not check.
+    default boolean isAlive(Duration timeout) {
+        return true;
+    }
+
     /// Does not wait for the node, and ends a read of another thread.
     @Override
     void close();

@@ -3,11 +3,13 @@ package belt.client;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import javax.net.ssl.SSLSocket;
+import jdk.net.ExtendedSocketOptions;
 
 /// A TLS 1.3 connection with the operator's certificate.
 ///
@@ -16,10 +18,10 @@ record TlsLink(Socket plain, SSLSocket socket, InputStream input, OutputStream o
         implements Link {
     /// Connects and verifies both certificates.
     ///
-    /// @throws SocketTimeoutException after `timeout`
-    static TlsLink open(Credentials credentials, InetSocketAddress address, Duration timeout)
+    /// @throws SocketTimeoutException if the node is given up
+    static TlsLink open(Credentials credentials, InetSocketAddress address, Patience patience)
             throws IOException {
-        int millis = Math.toIntExact(timeout.toMillis());
+        int millis = Math.toIntExact(patience.connect().toMillis());
         var plain = new Socket();
         try {
             plain.setTcpNoDelay(true);
@@ -39,11 +41,21 @@ record TlsLink(Socket plain, SSLSocket socket, InputStream input, OutputStream o
             parameters.setProtocols(new String[] {"TLSv1.3"});
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             socket.setSSLParameters(parameters);
-            socket.startHandshake();
-            socket.setSoTimeout(0);
-            return new TlsLink(plain, socket, socket.getInputStream(), socket.getOutputStream());
+            var link =
+                    new TlsLink(plain, socket, socket.getInputStream(), socket.getOutputStream());
+            patience.await(
+                    link,
+                    () -> {
+                        socket.startHandshake();
+                        return 0;
+                    });
+            return link;
         } catch (IOException | RuntimeException e) {
+            boolean connected = plain.isConnected();
             plain.close();
+            if (!connected && e instanceof SocketTimeoutException late) {
+                throw Patience.timedOut(patience.connect(), late);
+            }
             throw e;
         }
     }
@@ -51,6 +63,26 @@ record TlsLink(Socket plain, SSLSocket socket, InputStream input, OutputStream o
     @Override
     public void limitReads(Duration timeout) throws IOException {
         socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
+    }
+
+    @Override
+    public boolean isAlive(Duration timeout) {
+        try (var knock = new Socket()) {
+            // a machine that has rebooted accepts the knock, and resets this connection at the next
+            // probe
+            plain.setKeepAlive(true);
+            if (plain.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
+                int seconds = Math.clamp(timeout.toSeconds(), 1, 60);
+                plain.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, seconds);
+                plain.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, seconds);
+            }
+            knock.connect(plain.getRemoteSocketAddress(), Math.toIntExact(timeout.toMillis()));
+            return true;
+        } catch (ConnectException _) {
+            return true; // a beltd that stops still answers what it has
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /// Sends `close_notify` without waiting for the reply, as closing the TLS socket itself would: a machine that is

@@ -10,7 +10,6 @@ import java.net.SocketTimeoutException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateExpiredException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import javax.net.ssl.SSLException;
@@ -19,11 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// Requests to one node's API. Connections are reused; several threads may send requests concurrently, each on its own
 /// connection. The lock guards only the idle connections and is not held during I/O.
 final class Wire implements AutoCloseable {
-    /// Timeouts.
-    ///
-    /// @param connect for the connection and its handshake
-    /// @param answer for the response's head; joining a cluster takes long
-    record Patience(Duration connect, Duration answer) {}
 
     /// A response that was read completely.
     static final class Reply {
@@ -50,7 +44,7 @@ final class Wire implements AutoCloseable {
     private final Credentials credentials;
     private final InetSocketAddress address;
     private final Route route;
-    private final Patience timeout;
+    private final Patience usual;
     private final String command;
     private final Deque<Connection> idle = new ArrayDeque<>();
 
@@ -60,7 +54,7 @@ final class Wire implements AutoCloseable {
             String host,
             int port,
             Route route,
-            Patience timeout,
+            Patience usual,
             String command) {
         this.route = route;
         this.command =
@@ -71,7 +65,7 @@ final class Wire implements AutoCloseable {
                                 + "\r\n";
         this.credentials = credentials;
         this.address = new InetSocketAddress(host, port);
-        this.timeout = timeout;
+        this.usual = usual;
     }
 
     String place() {
@@ -85,11 +79,15 @@ final class Wire implements AutoCloseable {
 
     /// @param more header lines, each with its line end
     Reply ask(String method, String path, byte[] body, String more) {
+        return ask(method, path, body, more, usual);
+    }
+
+    Reply ask(String method, String path, byte[] body, String more, Patience patience) {
         boolean question = method.equals("GET");
         Connection connection = question ? takeIdle() : takeAlive();
         if (connection != null) {
             try {
-                return ask(connection, method, path, body, more);
+                return ask(connection, method, path, body, more, patience);
             } catch (IOException e) {
                 connection.close();
                 // a reused connection may have been closed meanwhile. A change may have been made
@@ -99,20 +97,26 @@ final class Wire implements AutoCloseable {
                 }
             }
         }
-        Connection fresh = connect();
+        Connection fresh = connect(patience);
         try {
-            return ask(fresh, method, path, body, more);
+            return ask(fresh, method, path, body, more, patience);
         } catch (IOException e) {
             fresh.close();
             throw lost(e);
         }
     }
 
-    private Reply ask(Connection connection, String method, String path, byte[] body, String more)
+    private Reply ask(
+            Connection connection,
+            String method,
+            String path,
+            byte[] body,
+            String more,
+            Patience patience)
             throws IOException {
         String headers = method.equals("GET") ? more : more + command;
         Connection.Answer answer =
-                connection.exchange(method, path, place(), body, timeout.answer(), headers);
+                connection.exchange(method, path, place(), body, patience, headers);
         byte[] bytes = answer.body().readAllBytes();
         if (answer.reusable()) {
             keep(connection);
@@ -127,10 +131,10 @@ final class Wire implements AutoCloseable {
 
     /// Requests an endless stream. Closing it ends the request.
     InputStream stream(String path) {
-        Connection connection = connect();
+        Connection connection = connect(usual);
         try {
             Connection.Answer answer =
-                    connection.exchange("GET", path, place(), new byte[0], timeout.answer());
+                    connection.exchange("GET", path, place(), new byte[0], usual);
             if (answer.status() >= 300) {
                 byte[] bytes = answer.body().readAllBytes();
                 connection.close();
@@ -144,10 +148,9 @@ final class Wire implements AutoCloseable {
         }
     }
 
-    private Connection connect() {
+    private Connection connect(Patience patience) {
         try {
-            return new Connection(
-                    route.open(() -> TlsLink.open(credentials, address, timeout.connect())));
+            return new Connection(route.open(() -> TlsLink.open(credentials, address, patience)));
         } catch (IOException e) {
             throw cannotConnect(e);
         }
@@ -163,8 +166,6 @@ final class Wire implements AutoCloseable {
         }
         String why =
                 switch (e) {
-                    case SocketTimeoutException _ ->
-                            "no answer within " + timeout.connect().toSeconds() + " s";
                     case NoRouteToHostException _ -> "no route to the host";
                     case ConnectException refused
                             when String.valueOf(refused.getMessage()).contains("refused") ->
@@ -197,10 +198,7 @@ final class Wire implements AutoCloseable {
         if (e instanceof SSLException || credentials.hasExpired()) {
             return notLetIn(e);
         }
-        String why =
-                e instanceof SocketTimeoutException
-                        ? "no answer within " + timeout.answer().toSeconds() + " s"
-                        : String.valueOf(e.getMessage());
+        String why = String.valueOf(e.getMessage());
         return new BeltException.Unreachable(
                 ClientProblem.CONNECTION_LOST, place() + ": " + why, e);
     }

@@ -93,7 +93,7 @@ final class ScriptedNode implements AutoCloseable {
                 "127.0.0.1",
                 port(),
                 Route.DIRECT,
-                new Wire.Patience(Duration.ofMinutes(1), answer),
+                Patience.of(answer, answer),
                 "");
     }
 

@@ -3,6 +3,7 @@ package belt.operations.api;
 import belt.client.ClusterClient;
 import belt.client.Credentials;
 import belt.client.Link;
+import belt.client.Patience;
 import belt.client.Route;
 import belt.core.BeltException;
 import belt.core.Fanout;
@@ -61,14 +62,15 @@ public final class Apis implements AutoCloseable {
     }
 
     private static final String WORKER = "active/worker";
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
     private static final Duration HEAD_START = Duration.ofSeconds(1);
     private static final int KNOCK_MILLIS = 1000;
     private static final int MAX_PARALLEL = 16;
 
     private final Invocation invocation;
     private final ClusterState cluster;
-    private final Duration answer;
+    private final boolean needsEach;
+    private final ApiWaits waits;
     private final Map<Key, ClusterClient> clients = new ConcurrentHashMap<>();
     private final ApiRoutes routes;
     private final StoppedMachines stopped;
@@ -76,8 +78,12 @@ public final class Apis implements AutoCloseable {
     private boolean silenceSaid;
     private boolean expiryChecked;
 
-    private Apis(Invocation invocation, ClusterState cluster, Duration answer) {
-        this.answer = answer;
+    /// The manager that the last search found, which the next one asks first: each needless handshake slows slow machines more.
+    private volatile String lastFound = "";
+
+    private Apis(Invocation invocation, ClusterState cluster, boolean needsEach) {
+        this.needsEach = needsEach;
+        this.waits = new ApiWaits(invocation);
         this.invocation = invocation;
         this.cluster = cluster;
         this.routes = new ApiRoutes(invocation, cluster);
@@ -85,12 +91,12 @@ public final class Apis implements AutoCloseable {
     }
 
     public static Apis of(Invocation invocation, ClusterState cluster) {
-        return new Apis(invocation, cluster, ClusterClient.ANSWER);
+        return new Apis(invocation, cluster, true);
     }
 
-    /// For displays that only read, again and again: a kept connection to a node that was cut off fails within seconds.
+    /// For those who only look, and can do without any one node: one that hangs is passed over after a minute.
     public static Apis watching(Invocation invocation, ClusterState cluster) {
-        return new Apis(invocation, cluster, TIMEOUT.multipliedBy(2));
+        return new Apis(invocation, cluster, false);
     }
 
     /// The port of the API: `BELT_API_PORT` where nodes are reached through a port mapping.
@@ -133,8 +139,7 @@ public final class Apis implements AutoCloseable {
                                 place.host(),
                                 place.port(),
                                 route,
-                                TIMEOUT,
-                                answer,
+                                waits.of(machine.name(), needsEach, () -> true),
                                 "belt "
                                         + String.join(
                                                 " ", SecretWords.forOthers(invocation.command()))));
@@ -240,9 +245,7 @@ public final class Apis implements AutoCloseable {
         }
         if (first.membership().equals(WORKER)) {
             Optional<Reached> manager =
-                    new FirstResponder<>(this::pinged, Reached::rank)
-                            .run(everybody(), Duration.ZERO)
-                            .filter(Reached::manager);
+                    new Search().run(everybody(), Duration.ZERO).filter(Reached::manager);
             if (manager.isPresent()) {
                 String other = manager.get().machine().name();
                 invocation.out().say(first.machine().name() + " is a worker: asking " + other);
@@ -324,16 +327,18 @@ public final class Apis implements AutoCloseable {
     ///
     /// @param headStart how long only the preferred one is waited for
     private Reached reach(Duration headStart) throws InterruptedException {
-        List<Machine> candidates = candidates();
-        var search = new FirstResponder<>(this::pinged, Reached::rank);
+        var candidates = new ArrayList<>(candidates());
+        String last = lastFound;
+        candidates.sort(Comparator.comparing(each -> !each.name().equals(last)));
+        var search = new Search();
         Reached found =
                 search.run(candidates, headStart)
-                        .orElseThrow(() -> nobody(candidates, search.silent()));
+                        .orElseThrow(() -> nobody(candidates, search.responder.silent()));
         Machine first = candidates.getFirst();
         boolean other = !found.machine().equals(first);
         boolean active = cluster.activeHost().filter(first.name()::equals).isPresent();
-        BeltException why = search.silent().get(first.name());
-        if (other && active && !silenceSaid && !search.answered(first)) {
+        BeltException why = search.responder.silent().get(first.name());
+        if (other && active && !silenceSaid && !search.responder.answered(first)) {
             silenceSaid = true;
             invocation
                     .out()
@@ -346,8 +351,28 @@ public final class Apis implements AutoCloseable {
                                     + ": asking "
                                     + found.machine().name());
         }
+        lastFound = found.decides() ? found.machine().name() : "";
         warnOfExpiry(found.machine());
         return found;
+    }
+
+    /// One search for a manager. Pings that are still open at its end are given up in silence.
+    private final class Search {
+        private volatile boolean over;
+        private final FirstResponder<Reached> responder =
+                new FirstResponder<>(
+                        machine ->
+                                pinged(machine, waits.of(machine.name(), needsEach, () -> !over)),
+                        Reached::rank);
+
+        Optional<Reached> run(List<Machine> machines, Duration headStart)
+                throws InterruptedException {
+            try {
+                return responder.run(machines, headStart);
+            } finally {
+                over = true;
+            }
+        }
     }
 
     /// Once for each command.
@@ -362,10 +387,10 @@ public final class Apis implements AutoCloseable {
 
     /// Logs in only to nodes that the operator has named: thousands of workers may have joined by themselves, and every
     /// manager has a certificate.
-    private Reached pinged(Machine machine) {
+    private Reached pinged(Machine machine, Patience patience) {
         boolean named = !invocation.selection().nodes().isEmpty();
         ClusterClient client = client(machine, named && routes.hasSocket(machine));
-        return new Reached(machine, client, client.ping());
+        return new Reached(machine, client, client.ping(patience));
     }
 
     /// Those of these machines whose API answers, first the managers that know a leader, then the other managers. None
@@ -416,7 +441,10 @@ public final class Apis implements AutoCloseable {
 
     private List<Fanout.Job<Reached>> pings(List<Machine> machines) {
         return machines.stream()
-                .map(machine -> new Fanout.Job<>(machine.name(), () -> pinged(machine)))
+                .map(machine ->
+                        new Fanout.Job<>(
+                                machine.name(),
+                                () -> pinged(machine, waits.of(machine.name(), false, () -> true))))
                 .toList();
     }
 

@@ -80,8 +80,8 @@ public final class BoardFeed implements AutoCloseable {
         Invocation silent = invocation.silent();
         ClusterContext context = ClusterContext.of(silent, silent.cluster());
         Apis apis = Apis.watching(silent, context.cluster());
-        try {
-            var feed = new BoardFeed(context, apis, apis.manager().client().overview());
+        try (Apis first = Apis.of(invocation, context.cluster())) {
+            var feed = new BoardFeed(context, apis, first.manager().client().overview());
             feed.begin("overview", feed::readOverviews);
             feed.begin("events", feed::followEvents);
             feed.begin("paths", feed::examinePaths);
@@ -128,7 +128,10 @@ public final class BoardFeed implements AutoCloseable {
 
     /// What is known once the paths have been probed, for those who look only once.
     public Board examinedBoard() throws InterruptedException {
-        var _ = examinedOnce.await(BETWEEN_EXAMINATIONS.toSeconds(), TimeUnit.SECONDS);
+        var _ =
+                examinedOnce.await(
+                        clusterContext.invocation().limits().timeout().toSeconds(),
+                        TimeUnit.SECONDS);
         return board();
     }
 

@@ -177,7 +177,8 @@ public final class JoinFinish implements Finish, AutoCloseable {
         for (Machine machine : List.copyOf(left.values())) {
             String name = machine.name();
             NodeSummary node = nodes.get(name);
-            boolean in = node != null && node.ready();
+            boolean in =
+                    node != null && node.ready() && (role == JoinRole.WORKER || node.manager());
             if (!in && !waiting.containsKey(name)) {
                 continue;
             }

@@ -5,7 +5,7 @@ import belt.client.NodeInfo;
 import belt.client.NodeSummary;
 import belt.client.SwarmTokens;
 import belt.core.BeltException;
-import belt.core.Deadline;
+import belt.core.CoreProblem;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.Secret;
@@ -14,6 +14,7 @@ import belt.operations.Progress;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.api.ManagerPlace;
+import belt.operations.api.Polling;
 import belt.operations.api.SwarmProblem;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.PoolRequest;
@@ -21,7 +22,6 @@ import belt.operations.firewall.SiteRules;
 import belt.operations.machine.ManagerRules;
 import belt.operations.node.WireGuardSetup;
 import belt.provider.Machine;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -130,6 +130,7 @@ public final class Joiner {
                                         used.addAll(ClusterPool.seenBy(machine, before));
                                         return join(
                                                 clusterContext,
+                                                apis.of(manager),
                                                 apis.changes(client),
                                                 machine,
                                                 before,
@@ -195,11 +196,9 @@ public final class Joiner {
     /// Docker's text for a join that needs more than 20 s, and goes on.
     private static final String GOES_ON = "The attempt to join the swarm will continue";
 
-    private static final Duration JOINING = Duration.ofMinutes(3);
-    private static final Duration LOOK = Duration.ofMillis(500);
-
     private static String join(
             ClusterContext clusterContext,
+            ClusterClient manager,
             ApiChanges api,
             Machine machine,
             NodeInfo before,
@@ -209,27 +208,57 @@ public final class Joiner {
             if (!invitation.members().contains(before.id())) {
                 throw stranger(machine, before);
             }
+            if (invitation.asManager()
+                    && manager.requireNode(before.id()).role().equals("manager")) {
+                awaitMember(clusterContext, manager, machine, before.id(), true);
+            }
             String hint =
                     invitation.asManager() && !before.manager()
                             ? " belt node promote " + machine.name() + " makes it a manager"
                             : "";
             return "This node is already part of this swarm as a " + before.role() + "." + hint;
         }
+        boolean settled = true;
         try {
             api.join(invitation.managersFor(machine), invitation.token(), "");
         } catch (BeltException e) {
-            boolean joined =
-                    String.valueOf(e.getMessage()).contains(GOES_ON)
-                            && Deadline.in(JOINING)
-                                    .await(
-                                            LOOK,
-                                            () -> api.client().node().state().equals("active"));
-            if (!joined) {
+            settled = false;
+            if (!String.valueOf(e.getMessage()).contains(GOES_ON)) {
                 throw new SilentManagers(invitation.sites().siteOf(machine), invitation.places())
                         .find(clusterContext, machine)
                         .orElse(e);
             }
         }
+        if (!settled || invitation.asManager()) {
+            awaitMember(
+                    clusterContext,
+                    manager,
+                    machine,
+                    api.client().node().id(),
+                    invitation.asManager());
+        }
         return "This node joined a swarm as a " + (invitation.asManager() ? "manager." : "worker.");
+    }
+
+    /// A node calls itself active once it has its certificate. Only the leader knows whether it has a session, and a vote.
+    private static void awaitMember(
+            ClusterContext clusterContext,
+            ClusterClient manager,
+            Machine machine,
+            String id,
+            boolean asManager)
+            throws InterruptedException {
+        try {
+            new Polling(clusterContext.invocation())
+                    .require(
+                            machine.name() + (asManager ? " votes as a manager" : " is ready"),
+                            CoreProblem.DEADLINE,
+                            () -> {
+                                NodeSummary node = manager.requireNode(id);
+                                return asManager ? node.manager() : node.ready();
+                            });
+        } catch (BeltException.StillRunning e) {
+            throw e.withRemedy("belt logs --unit beltd " + machine.name());
+        }
     }
 }

@@ -4,14 +4,12 @@ import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.client.TaskSummary;
-import belt.core.BeltException;
 import belt.core.Deadline;
-import belt.core.StopRequest;
 import belt.operations.api.Apis;
+import belt.operations.api.Polling;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.OperateProblem;
 import belt.operations.machine.ManagerRules;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,8 +23,6 @@ import java.util.function.UnaryOperator;
 /// @param clusterContext the cluster
 /// @param apis its machines' APIs
 public record NodeChanges(ClusterContext clusterContext, Apis apis) {
-    private static final Duration INTERVAL = Duration.ofMillis(200);
-    private static final Duration SETTLE = Duration.ofMinutes(2);
 
     private ClusterClient manager() throws InterruptedException {
         return apis.manager().client();
@@ -104,25 +100,6 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
 
     /// Tolerates periods in which no manager answers: a change of the managers may cause a leader election.
     private void settle(String what, Deadline.Condition condition) throws InterruptedException {
-        StopRequest stop = clusterContext.invocation().interrupts();
-        Deadline deadline = Deadline.in(SETTLE);
-        String trouble = "";
-        boolean settled = false;
-        while (!settled) {
-            stop.check();
-            try {
-                settled = condition.holds();
-                trouble = "";
-            } catch (BeltException.Unreachable e) {
-                trouble = String.valueOf(e.getMessage());
-            }
-            if (!settled && !deadline.pause(INTERVAL)) {
-                var late =
-                        new BeltException.StillRunning(
-                                OperateProblem.NOT_READY,
-                                "waited " + SETTLE.toMinutes() + " minutes until " + what);
-                throw trouble.isEmpty() ? late : late.withDetail(trouble);
-            }
-        }
+        new Polling(clusterContext.invocation()).require(what, OperateProblem.NOT_READY, condition);
     }
 }

@@ -63,25 +63,29 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean 
                 .map(Machine::name)
                 .filter(name -> !failed.containsKey(name))
                 .forEach(waiting::add);
-        Deadline deadline = Deadline.in(clusterContext.invocation().limits().timeout());
-        while (!waiting.isEmpty() && !deadline.passed()) {
-            clusterContext.invocation().interrupts().check();
-            waiting.removeAll(ready());
-            if (!waiting.isEmpty()) {
-                Set<String> locked =
-                        locked(
-                                machines.stream()
-                                        .filter(each -> waiting.contains(each.name()))
-                                        .toList());
-                waiting.forEach(name ->
-                        progress.state(
-                                name,
-                                locked.contains(name)
-                                        ? "is locked, waiting for: belt --host "
-                                                + name
-                                                + " docker swarm unlock"
-                                        : "waiting for its node to be ready"));
-                Deadline.in(LOOK).await(LOOK, clusterContext.invocation().interrupts()::requested);
+        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
+            Deadline deadline = Deadline.in(clusterContext.invocation().limits().timeout());
+            while (!waiting.isEmpty() && !deadline.passed()) {
+                clusterContext.invocation().interrupts().check();
+                waiting.removeAll(ready(apis));
+                if (!waiting.isEmpty()) {
+                    Set<String> locked =
+                            locked(
+                                    apis,
+                                    machines.stream()
+                                            .filter(each -> waiting.contains(each.name()))
+                                            .toList());
+                    waiting.forEach(name ->
+                            progress.state(
+                                    name,
+                                    locked.contains(name)
+                                            ? "is locked, waiting for: belt --host "
+                                                    + name
+                                                    + " docker swarm unlock"
+                                            : "waiting for its node to be ready"));
+                    Deadline.in(LOOK)
+                            .await(LOOK, clusterContext.invocation().interrupts()::requested);
+                }
             }
         }
         waiting.forEach(name ->
@@ -139,9 +143,9 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean 
         return names;
     }
 
-    private Collection<String> ready() throws InterruptedException {
+    private Collection<String> ready(Apis apis) throws InterruptedException {
         var ready = new HashSet<String>();
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
+        try {
             for (NodeSummary node : apis.manager().client().nodes()) {
                 NodeSummary.Standing standing = node.standing();
                 boolean back = standing == null || standing.reachability().equals("reachable");
@@ -158,12 +162,11 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean 
         return ready;
     }
 
-    private Set<String> locked(List<Machine> machines) throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            return apis.answering(machines).stream()
-                    .filter(each -> each.membership().equals("locked"))
-                    .map(each -> each.machine().name())
-                    .collect(Collectors.toSet());
-        }
+    private static Set<String> locked(Apis apis, List<Machine> machines)
+            throws InterruptedException {
+        return apis.answering(machines).stream()
+                .filter(each -> each.membership().equals("locked"))
+                .map(each -> each.machine().name())
+                .collect(Collectors.toSet());
     }
 }

@@ -9,6 +9,7 @@ import belt.core.CoreProblem;
 import belt.core.Deadline;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
+import belt.operations.api.Polling;
 import belt.operations.invocation.Invocation;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +23,7 @@ import java.util.stream.Collectors;
 
 /// Waits until services match their spec and have stayed so for the monitor time, as the docker CLI counts.
 public final class Convergence {
-    private static final Duration INTERVAL = Duration.ofMillis(200);
+
     private static final Duration MONITOR = Duration.ofSeconds(5);
     private static final Set<String> OVER =
             Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned");
@@ -72,15 +73,16 @@ public final class Convergence {
                         .map(name -> new Wait(name, unchanged ? now : Instant.MIN))
                         .collect(Collectors.toCollection(ArrayList::new));
         boolean converged =
-                Deadline.in(invocation.limits().timeout())
-                        .await(
-                                INTERVAL,
-                                () -> {
-                                    invocation.interrupts().check();
-                                    ClusterClient client = apis.manager().client();
-                                    waits.removeIf(wait -> wait.isOver(client, progress));
-                                    return waits.isEmpty();
-                                });
+                new Polling(invocation)
+                        .until(() -> {
+                            ClusterClient client = apis.manager().client();
+                            for (var each = waits.iterator(); each.hasNext(); ) {
+                                if (each.next().isOver(client, progress)) {
+                                    each.remove();
+                                }
+                            }
+                            return waits.isEmpty();
+                        });
         if (!converged) {
             waits.forEach(wait -> progress.failed(wait.name, wait.last.text()));
             Wait first = waits.getFirst();
@@ -152,6 +154,13 @@ public final class Convergence {
                 List<TaskSummary> tasks,
                 Progress progress) {
             stalls.look(tasks, restartDelay(now), invocation.environment().clock().instant())
+                    // a new leader places no task on nodes that have not found it yet
+                    .filter(stall ->
+                            !stall.attempts().isEmpty()
+                                    || client.nodes().stream()
+                                            .noneMatch(node ->
+                                                    node.state().equals("unknown")
+                                                            && !node.waits()))
                     .ifPresent(stall -> {
                         progress.failed(name, stall.reason());
                         throw Stalled.problem(client, name, stall);

@@ -55,7 +55,7 @@ final class NetExplain implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
+        try (Apis apis = Apis.watching(call.invocation(), clusterContext.cluster())) {
             Way way = way(call, clusterContext, apis);
             if (call.out().structured()) {
                 call.out().one(view(), way);

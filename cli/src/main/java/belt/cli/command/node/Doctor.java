@@ -44,7 +44,7 @@ final class Doctor implements Command {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         List<Machine> machines = NodeSelection.orAllNodes(call.invocation(), call.arguments());
         new CertificateInspector(clusterContext).warnings(machines).forEach(call.out()::warn);
-        try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
+        try (Apis apis = Apis.watching(call.invocation(), clusterContext.cluster())) {
             var examination = new Examination(clusterContext, apis);
             Diagnosis diagnosis = examination.runInTurn(machines);
             if (call.has(fix)) {

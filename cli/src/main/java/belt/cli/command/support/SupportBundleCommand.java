@@ -64,7 +64,7 @@ final class SupportBundleCommand implements Command {
                                 .filter(each -> !each.addresses().isEmpty())
                                 .toList()
                         : NodeSelection.of(call.invocation(), asked);
-        try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
+        try (Apis apis = Apis.watching(call.invocation(), clusterContext.cluster())) {
             var bundle = new SupportBundle(clusterContext, apis);
             bundle.add(
                     "belt.txt",

@@ -1,6 +1,8 @@
 package belt.daemon.testkit;
 
 import belt.client.ClusterClient;
+import belt.client.Patience;
+import belt.client.Route;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.daemon.Daemon;
@@ -66,7 +68,12 @@ public final class TestNode {
         this.machine = new FakeMachine(name, new FakeExecutor(name, shared.tasks()));
         this.api =
                 ClusterClient.of(
-                        shared.certificates().client(), address, shared.ports().api(), CONNECT);
+                        shared.certificates().client(),
+                        address,
+                        shared.ports().api(),
+                        Route.DIRECT,
+                        Patience.of(CONNECT, Duration.ofMinutes(2)),
+                        "");
         shared.certificates().issueServer(name, address, folder.resolve("tls"));
     }
 
