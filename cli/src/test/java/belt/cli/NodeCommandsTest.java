@@ -330,6 +330,38 @@ class NodeCommandsTest {
         }
     }
 
+    @Test
+    void aGuardThatCannotFindOutAsksForTheRisk() {
+        ClusterState demo = Workspace.find(folder.resolve("world")).require("demo");
+        demo.inventory().machines().forEach(demo::nowNode);
+        world.api().stop(1);
+        for (String verb : List.of("rm", "stop", "restart")) {
+            run.belt(10, verb, "node1", "-y", "--accept-risk", "data-loss");
+            assertThat(run.err).contains("lose-quorum was not accepted: cannot find out");
+        }
+        run.belt(10, "stop", "node2", "-y");
+        assertThat(run.err)
+                .contains("cannot find out which volumes and tasks are on node2", "data-loss");
+        run.belt(10, "cluster", "restore", "saved.backup", "node3", "-y");
+        assertThat(run.err).contains("cannot find out whether a manager works on node1");
+        run.belt(7, "rm", "@all,!on=node2", "-y", "--accept-risk", "data-loss");
+        assertThat(run.err).contains("which nodes have the label on");
+
+        // a worker says what it is; a machine outside says nothing of the others
+        run.belt(0, "rm", "node2", "-y", "--accept-risk", "data-loss");
+        run.belt(10, "rm", "node1", "-y", "--accept-risk", "data-loss");
+        run.belt(0, "rm", "node1", "-y", "--accept-risk", "data-loss,lose-quorum");
+    }
+
+    @Test
+    void aDeadClusterIsRemovedWithoutAFurtherRisk() {
+        ClusterState demo = Workspace.find(folder.resolve("world")).require("demo");
+        demo.inventory().machines().forEach(demo::nowNode);
+        world.api().close();
+        run.belt(0, "rm", "@all", "-y", "--accept-risk", "data-loss");
+        assertThat(demo.inventory().machines()).isEmpty();
+    }
+
     private String names(String... words) {
         run.belt(0, words);
         return run.out.replace("\n", " ");

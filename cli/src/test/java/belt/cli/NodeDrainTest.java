@@ -79,18 +79,25 @@ class NodeDrainTest {
 
     @Tag("full")
     @Test
-    void tasksWithoutRoomElsewhereComeBack(SharedCluster shared) throws Throwable {
+    void tasksWhosePlaceGoesMeanwhileComeBack(SharedCluster shared) throws Throwable {
         shared.use(cluster -> {
             String worker = cluster.workers().getFirst();
-            cluster.belt("node update --label-add disk=ssd " + worker);
-            cluster.deploy("--constraint node.labels.disk==ssd");
-
+            String other = cluster.workers().getLast();
+            cluster.deploy("--constraint node.role==worker");
+            cluster.gate()
+                    .at(
+                            new Change("POST /nodes/ID/update", 1),
+                            () ->
+                                    cluster.api()
+                                            .changeNode(
+                                                    other,
+                                                    spec -> spec.put("pause", "Availability")));
             assertThat(cluster.belt(10, "node drain " + worker).err)
                     .contains("tasks of web cannot run elsewhere", "have their availability back");
+
             cluster.await("the tasks", () -> cluster.tasks().size() == 5);
-            assertThat(cluster.tasks().values()).containsOnly(worker);
             cluster.belt("service rm web");
-            cluster.belt("node update --label-rm disk " + worker);
+            cluster.belt("node update --availability active " + other);
             cluster.assertWhole();
         });
     }

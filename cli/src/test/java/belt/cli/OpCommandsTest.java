@@ -37,17 +37,15 @@ class OpCommandsTest {
     void aFailedOneNamesItsCommand(SharedCluster shared) throws Throwable {
         shared.use(cluster -> {
             String worker = cluster.workers().getFirst();
-            cluster.deploy("--constraint node.hostname==" + worker);
-            cluster.belt(10, "node drain " + worker);
+            cluster.gate()
+                    .at(new Change(worker + ": start", 1), cluster.host(worker)::failNextBoot);
+            cluster.belt(7, "node upgrade --reboot --timeout 1s " + worker);
             String id = cluster.belt("op ls -q").out.lines().toList().getLast();
+            String again = "node upgrade --reboot --batch 1 " + worker;
             assertThat(cluster.belt(1, "op attach " + id).err)
-                    .contains(
-                            "service web can run on no other node",
-                            "try:  belt node drain " + worker + "\n");
+                    .contains("try:  belt " + again + "\n");
 
-            cluster.belt("service rm web");
-            cluster.belt("node drain " + worker);
-            cluster.belt("node update --availability active " + worker);
+            cluster.belt(again);
             cluster.assertWhole();
         });
     }

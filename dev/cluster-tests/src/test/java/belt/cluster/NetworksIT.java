@@ -359,7 +359,7 @@ class NetworksIT extends SharedCluster {
         assertThat(pinned.err()).contains("service shop_db can run on no other node");
         assertThat(specOf("worker1")).isEqualTo("ready active map[]\n");
 
-        // that other constraints leave no node shows only when the task has nowhere to go
+        // a label pins a service as a name does
         operator.belt("node", "update", "--label-add", "disk=fast", "worker2").succeeds();
         operator.belt(
                         "service",
@@ -372,9 +372,9 @@ class NetworksIT extends SharedCluster {
                 .succeeds();
         Operator.Result stuck = operator.belt("node", "upgrade", "-y", "--reboot", "worker2");
         assertThat(stuck.code()).isEqualTo(10);
-        assertThat(stuck.err()).contains("tasks of choosy cannot run elsewhere");
+        assertThat(stuck.err()).contains("service choosy can run on no other node");
         Operator.eventually(
-                "the task runs again", () -> replicas().getOrDefault("choosy", "").equals("1/1"));
+                "the task runs", () -> replicas().getOrDefault("choosy", "").equals("1/1"));
         operator.belt("service", "rm", "-y", "choosy").succeeds();
         operator.belt("node", "update", "--label-rm", "disk", "worker2").succeeds();
     }

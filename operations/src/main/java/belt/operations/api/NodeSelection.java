@@ -94,9 +94,30 @@ public final class NodeSelection {
                                         + " answers to say which nodes are managers")
                         .withRemedy("belt ls");
             }
+            if (nodes.isEmpty()) {
+                requireOwnLabels(cluster, selector);
+            }
             return facts(cluster, nodes.orElse(List.of()));
         }
         return facts(cluster, List.of());
+    }
+
+    /// Without the nodes' labels `@all,!keep=yes` would select the very machines that it is to spare.
+    private static void requireOwnLabels(ClusterState cluster, Selector selector) {
+        List<Machine> nodes = Nodes.all(cluster);
+        for (String key : selector.excludingLabels()) {
+            if (!nodes.isEmpty()
+                    && cluster.inventory().machines().stream()
+                            .noneMatch(each -> each.labels().containsKey(key))) {
+                throw new BeltException.Unreachable(
+                                SwarmProblem.NOBODY_ANSWERS,
+                                "no manager of "
+                                        + cluster.name()
+                                        + " answers to say which nodes have the label "
+                                        + key)
+                        .withRemedy("belt ls");
+            }
+        }
     }
 
     /// What the cluster knows about its nodes: their roles, and labels that their machines may not have.

@@ -8,9 +8,12 @@ import belt.core.Secret;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.StoppedMachines;
 import belt.operations.invocation.Risk;
 import belt.operations.invocation.Risks;
+import belt.operations.machine.MachineOperations;
 import belt.operations.machine.ManagerRules;
+import belt.operations.power.Managers;
 import belt.provider.Machine;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -76,19 +79,39 @@ public final class ClusterBackup {
                             .filter(each -> !each.name().equals(machine.name()))
                             .filter(each -> !each.addresses().isEmpty())
                             .toList();
-            apis.answering(others).stream()
-                    .filter(Apis.Reached::manager)
-                    .findFirst()
-                    .ifPresent(manager ->
+            Optional<String> rival =
+                    apis.answering(others).stream()
+                            .filter(Apis.Reached::manager)
+                            .findFirst()
+                            .map(manager -> manager.machine().name() + " is a manager and works");
+            (rival.isPresent() ? rival : findDoubt())
+                    .ifPresent(fact ->
                             Risks.accept(
                                     context.invocation(),
-                                    manager.machine().name()
-                                            + " is a manager and works: "
+                                    fact
+                                            + ": "
                                             + context.cluster().name()
                                             + " would then be two clusters, and a command might change either;"
                                             + " use a machine in a cluster of its own (belt cluster new)",
                                     Risk.DATA_LOSS));
         }
+    }
+
+    /// A machine that runs and is silent may be a slow manager, or a locked one.
+    private Optional<String> findDoubt() throws InterruptedException {
+        MachineOperations.Look look = MachineOperations.look(context, false);
+        List<String> running =
+                look.machines().stream()
+                        .filter(each ->
+                                !StoppedMachines.isRecorded(each)
+                                        && !look.vanished().contains(each.id()))
+                        .map(Machine::name)
+                        .toList();
+        List<String> silent =
+                Managers.of(context.invocation(), context.cluster()).suspected(running);
+        return silent.isEmpty()
+                ? Optional.empty()
+                : Optional.of("cannot find out whether a manager works on " + Risks.named(silent));
     }
 
     /// Opens a backup for a plan, which asks for no passphrase.

@@ -91,7 +91,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
                         .filter(NodeSummary::leader)
                         .map(NodeSummary::hostname)
                         .collect(Collectors.toSet());
-        new Managers(Optional.of(nodes))
+        Managers.of(nodes)
                 .lossWithout(leader)
                 .ifPresent(loss -> {
                     throw new BeltException.Refused(BenchProblem.TOO_FEW_MANAGERS, loss);

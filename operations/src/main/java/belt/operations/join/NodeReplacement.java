@@ -11,7 +11,8 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.Nodes;
 import belt.operations.cluster.OperateProblem;
 import belt.operations.machine.OutcomeSummary;
-import belt.operations.service.PinnedService;
+import belt.operations.relocation.Forecast;
+import belt.operations.relocation.Relocation;
 import belt.provider.Machine;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -106,31 +107,44 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
         }
     }
 
+    /// What becomes of the old node's tasks and data. The new one has its labels, and none of its volumes.
+    public static Relocation relocation(
+            ClusterContext clusterContext, NodeSummary old, Machine next)
+            throws InterruptedException {
+        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
+            return Forecast.of(apis.manager().client())
+                    .join(
+                            next.name(),
+                            old.manager(),
+                            old.spec().textMap("Labels"),
+                            next.memoryBytes())
+                    .remove(List.of(old))
+                    .result();
+        }
+    }
+
     /// Refuses a replacement that would end a service for good. If the node is down, the service has ended already.
     ///
     /// @throws BeltException.Conflict if one is pinned to the node
-    public static void requireMovable(ClusterContext clusterContext, NodeSummary old)
-            throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            for (PinnedService pinned : PinnedService.on(old, apis.manager().client().services())) {
-                String remedy =
-                        ShellWords.join(
-                                List.of(
-                                        "belt",
-                                        "service",
-                                        "update",
-                                        "--constraint-rm",
-                                        pinned.constraint(),
-                                        pinned.name()));
-                if (old.ready()) {
-                    throw new BeltException.Conflict(
-                                    JoinProblem.PINNED,
-                                    old.hostname() + " stays: " + pinned.describe())
-                            .withRemedy(remedy);
-                }
-                clusterContext.invocation().out().warn(pinned.describe() + ": " + remedy);
+    /// @throws BeltException.Refused if its tasks have no other place for another reason
+    public static void requireMovable(NodeSummary old, Relocation relocation) {
+        if (old.state().equals("down")) {
+            return;
+        }
+        for (Relocation.Stranded each : relocation.stranded()) {
+            if (each.pinned()) {
+                throw new BeltException.Conflict(
+                                JoinProblem.PINNED, old.hostname() + " stays: " + each.describe())
+                        .withRemedy(
+                                "belt service update --constraint-rm "
+                                        + ShellWords.join(List.of(each.reason(), each.service())));
             }
         }
+        relocation
+                .findRefusal()
+                .ifPresent(refusal -> {
+                    throw refusal;
+                });
     }
 
     /// @param old the node that leaves

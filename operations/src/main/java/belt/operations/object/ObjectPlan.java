@@ -9,6 +9,8 @@ import belt.operations.api.Apis;
 import belt.operations.api.SpecDiff;
 import belt.operations.file.Compose;
 import belt.operations.invocation.Invocation;
+import belt.operations.relocation.Forecast;
+import belt.operations.relocation.Relocation;
 import belt.operations.stack.LiveStack;
 import belt.operations.stack.StackPlan;
 import belt.operations.stack.StackRun;
@@ -68,6 +70,19 @@ public record ObjectPlan(StackPlan stack, Map<String, JsonObject> nodes, List<St
         JsonObject changed = JsonObject.of(spec.members()).put(labels, "Labels");
         String availability = wanted.text("Availability");
         return availability.isEmpty() ? changed : changed.put(availability, "Availability");
+    }
+
+    /// What the nodes' new labels and availability do to tasks and their data.
+    public Relocation relocation(ClusterClient client) {
+        if (nodes.isEmpty()) {
+            return Relocation.NONE;
+        }
+        Forecast forecast = Forecast.of(client);
+        nodes.forEach((name, wanted) -> {
+            NodeSummary node = client.requireNode(name);
+            forecast.change(node, over(node.spec(), wanted));
+        });
+        return forecast.result();
     }
 
     /// Whether anything differs.

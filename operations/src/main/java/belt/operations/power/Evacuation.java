@@ -8,7 +8,11 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
-import belt.operations.service.PinnedService;
+import belt.operations.invocation.RequestProblem;
+import belt.operations.invocation.Risk;
+import belt.operations.relocation.Forecast;
+import belt.operations.relocation.Relocation;
+import belt.operations.service.ServiceProblem;
 import belt.operations.service.StallDetector;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -36,6 +41,11 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
         return node.spec().textMap("Labels").containsKey(LABEL);
     }
 
+    /// The availability that a node has after its evacuation.
+    static String availabilityAfter(NodeSummary node) {
+        return node.spec().textMap("Labels").getOrDefault(LABEL, node.availability());
+    }
+
     /// Ends when no task runs on those of the nodes that are up, and their services have as many running tasks as before.
     ///
     /// @throws BeltException if the tasks cannot run elsewhere: then they come back
@@ -46,7 +56,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
         Set<String> ids = nodes.stream().map(NodeSummary::id).collect(Collectors.toSet());
         ClusterClient client = apis.manager().client();
         Map<String, Long> before = running(client, ids);
-        requireMovable(client, nodes, before.keySet());
+
         for (NodeSummary node : nodes) {
             apis.changes(client)
                     .changeNode(
@@ -65,23 +75,28 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
         }
     }
 
-    /// Draining would stop a pinned service, only to find that it starts nowhere else.
+    /// Looks again before a later batch: services may have been deployed since the operator saw the plan.
     ///
-    /// @param serviceIds of those with tasks on the nodes
-    private static void requireMovable(
-            ClusterClient client, List<NodeSummary> nodes, Set<String> serviceIds) {
-        List<ServiceSummary> services =
-                client.services().stream().filter(each -> serviceIds.contains(each.id())).toList();
-        for (NodeSummary node : nodes) {
-            List<PinnedService> pinned = PinnedService.on(node, services);
-            if (!pinned.isEmpty()) {
-                throw new BeltException.Refused(
-                                UpgradeProblem.NO_ROOM,
-                                node.hostname() + ": " + pinned.getFirst().describe())
-                        .withDetail("its tasks go on; to stop them until the node is active again:")
-                        .withRemedy("belt node update --availability drain " + node.hostname());
-            }
+    /// @throws BeltException.Refused if tasks have no other place, or other data would stay behind than was agreed
+    void requireAsPlanned(List<NodeSummary> nodes, Relocation agreed) throws InterruptedException {
+        if (nodes.isEmpty()) {
+            return;
         }
+        Relocation now = Forecast.of(apis.manager().client()).drain(nodes).result().beyond(agreed);
+        Optional<BeltException> refusal = now.findRefusal();
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+        now.findLoss()
+                .ifPresent(loss -> {
+                    if (!clusterContext.invocation().prompt().accepts(Risk.DATA_LOSS)) {
+                        throw new BeltException.Refused(
+                                        RequestProblem.RISK,
+                                        "the risk data-loss was not accepted: " + loss)
+                                .withDetail("this is new since the command began; run it again");
+                    }
+                    clusterContext.invocation().out().warn(loss);
+                });
     }
 
     /// As {@link #begin}, and the nodes stay drained.
@@ -157,7 +172,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
             }
         } while (deadline.pause(INTERVAL));
         throw new BeltException.StillRunning(
-                        UpgradeProblem.NO_ROOM,
+                        ServiceProblem.NO_ROOM,
                         missing.isEmpty()
                                 ? "its tasks did not end in time"
                                 : String.join(", ", missing) + " did not start elsewhere in time")
@@ -186,7 +201,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
                             clusterContext.invocation().environment().clock().instant())
                     .ifPresent(stall -> {
                         throw new BeltException.Refused(
-                                        UpgradeProblem.NO_ROOM,
+                                        ServiceProblem.NO_ROOM,
                                         "tasks of "
                                                 + service.name()
                                                 + " cannot run elsewhere: "

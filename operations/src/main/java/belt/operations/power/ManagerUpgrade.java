@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -155,7 +154,7 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
 
     /// The state of the managers may have changed since the plan was made.
     private void requireQuorumWithout(Apis apis, String name) throws InterruptedException {
-        var managers = new Managers(Optional.of(apis.manager().client().nodes()));
+        var managers = Managers.of(apis.manager().client().nodes());
         var loss = managers.lossAfter(Set.of(name));
         if (loss.isPresent()) {
             throw new BeltException.Refused(

@@ -2,8 +2,11 @@ package belt.operations.power;
 
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.power.ResizePlan.Change;
+import belt.operations.relocation.Forecast;
+import belt.operations.relocation.Relocation;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.ArrayList;
@@ -150,7 +153,7 @@ public record ManagerUpgradePlan(
     /// Each manager leaves the quorum while it is upgraded: the others have to decide without it.
     private static @Nullable Loss loss(
             ClusterContext clusterContext, List<Machine> machines, List<NodeSummary> nodes) {
-        var managers = new Managers(Optional.of(nodes));
+        var managers = Managers.of(nodes);
         for (Machine machine : machines) {
             Optional<String> loss = managers.lossAfter(Set.of(machine.name()));
             if (loss.isPresent()) {
@@ -224,6 +227,24 @@ public record ManagerUpgradePlan(
                         steps.stream().map(Step::line),
                         current.stream().map(name -> "= manager " + name + "  is up to date"))
                 .toList();
+    }
+
+    /// What becomes of tasks: a demoted manager loses those that must run on a manager, a stopped one all.
+    public Relocation relocation(ClusterContext clusterContext) throws InterruptedException {
+        try (Apis apis = Apis.of(clusterContext.invocation().silent(), clusterContext.cluster())) {
+            Forecast forecast = Forecast.of(apis.manager().client());
+            for (Step step : steps) {
+                NodeSummary node = step.node();
+                if (step.change() != null && step.change().down()) {
+                    forecast.drain(List.of(node));
+                } else if (step.changesMachine()) {
+                    forecast.change(node, node.spec().put("worker", "Role"));
+                }
+                forecast.settle();
+                forecast.change(node, node.spec().put("manager", "Role"));
+            }
+            return forecast.result();
+        }
     }
 
     /// How many machines are stopped for their new size.

@@ -1,13 +1,10 @@
 package belt.operations.power;
 
 import belt.client.NodeSummary;
-import belt.core.BeltException;
 import belt.core.NaturalOrder;
-import belt.operations.api.Apis;
-import belt.operations.cluster.Nodes;
 import belt.operations.invocation.Invocation;
+import belt.operations.invocation.Risks;
 import belt.operations.state.ClusterState;
-import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,79 +12,63 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// The cluster's managers, for operations that stop or remove their machines: more than half of all managers must
 /// answer, or the cluster has no quorum.
 ///
 /// @param nodes all nodes; empty if no manager answers, an empty list if there is no cluster yet
-public record Managers(Optional<List<NodeSummary>> nodes) {
-    private static final int SOME = 16;
+/// @param members if no manager answers: the machines that may be in the cluster
+/// @param workers those of them that say themselves that they are workers
+public record Managers(
+        Optional<List<NodeSummary>> nodes, Set<String> members, Set<String> workers) {
 
     /// No managers.
-    public static final Managers NONE = new Managers(Optional.of(List.of()));
+    public static final Managers NONE = of(List.of());
 
-    /// Queries nodes until one can tell: all of them, if need be.
+    public Managers {
+        members = Set.copyOf(members);
+        workers = Set.copyOf(workers);
+    }
+
+    /// As a manager has listed them.
+    public static Managers of(List<NodeSummary> nodes) {
+        return new Managers(Optional.of(nodes), Set.of(), Set.of());
+    }
+
+    /// Queries nodes until one can tell.
     public static Managers of(Invocation invocation, ClusterState cluster)
             throws InterruptedException {
-        return asked(invocation, cluster, nodes(cluster));
+        return new ManagerSearch(invocation, cluster).run(true);
     }
 
-    /// Queries the active node and a few others, all at once: if none of them answers, there is no quorum to endanger,
-    /// and a dead cluster causes no long wait.
+    /// Queries only the active node and a few others: enough for a hint, not for a guard.
     public static Managers ofSome(Invocation invocation, ClusterState cluster)
             throws InterruptedException {
-        List<Machine> nodes = nodes(cluster);
-        String active = cluster.activeHost().orElse("");
-        List<Machine> some =
-                Stream.concat(
-                                nodes.stream().filter(each -> each.name().equals(active)),
-                                nodes.stream().filter(each -> !each.name().equals(active)))
-                        .limit(SOME)
-                        .toList();
-        return asked(invocation, cluster, some);
+        return new ManagerSearch(invocation, cluster).run(false);
     }
 
-    private static List<Machine> nodes(ClusterState cluster) {
-        return cluster.inventory().machines().stream()
-                .filter(machine -> !machine.addresses().isEmpty())
-                .filter(machine -> Nodes.isNode(cluster, machine))
+    /// Whether a machine is a manager, or a member of a cluster whose managers are unknown.
+    boolean includes(String machine) {
+        return members.contains(machine) || manager(machine).isPresent();
+    }
+
+    /// Those of these machines that may be managers, although none could confirm it.
+    public List<String> suspected(Collection<String> machines) {
+        return machines.stream()
+                .filter(each -> members.contains(each) && !workers.contains(each))
+                .sorted(NaturalOrder.INSTANCE)
                 .toList();
     }
 
-    private static Managers asked(Invocation invocation, ClusterState cluster, List<Machine> whom)
-            throws InterruptedException {
-        if (whom.isEmpty()) {
-            return NONE;
-        }
-        try (Apis apis = Apis.of(invocation, cluster)) {
-            List<Apis.Reached> answering = apis.answering(whom);
-            Optional<Apis.Reached> manager =
-                    answering.stream().filter(Apis.Reached::manager).findFirst();
-            if (manager.isPresent()) {
-                return new Managers(nodes(invocation, manager.get()));
-            }
-            boolean none =
-                    !answering.isEmpty()
-                            && answering.stream()
-                                    .allMatch(each -> each.membership().equals("inactive"));
-            return none ? NONE : new Managers(Optional.empty());
-        }
-    }
-
-    /// Empty where the managers have no leader: nothing is left to endanger.
-    private static Optional<List<NodeSummary>> nodes(Invocation invocation, Apis.Reached manager) {
-        try {
-            return Optional.of(manager.client().nodes());
-        } catch (BeltException e) {
-            invocation.out().detail(manager.machine().name() + ": " + e.getMessage());
-            return Optional.empty();
-        }
-    }
-
-    /// Whether a machine is a manager, as far as is known.
-    boolean includes(String machine) {
-        return nodes.isEmpty() || manager(machine).isPresent();
+    /// The warning that it is unknown what the cluster is without these machines. Managers that are slow or electing look like dead ones.
+    public Optional<String> doubtAbout(Collection<String> machines) {
+        List<String> suspected = suspected(machines);
+        return suspected.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "cannot find out whether the cluster has a quorum without "
+                                + Risks.named(suspected)
+                                + " (the managers do not answer, or have no leader)");
     }
 
     /// The order in which machines are stopped without losing the quorum: workers together, managers sequentially, the
@@ -112,10 +93,10 @@ public record Managers(Optional<List<NodeSummary>> nodes) {
         return machines.stream().filter(each -> isLostWithout(Set.of(each))).toList();
     }
 
-    /// The warning about stopping these machines together; empty if enough managers are left.
+    /// The warning about stopping these machines together; empty if enough managers are known to be left.
     public Optional<String> lossWithout(Set<String> machines) {
         if (!isLostWithout(machines)) {
-            return Optional.empty();
+            return doubtAbout(machines);
         }
         long answering = answeringWithout(machines);
         String who =
@@ -169,7 +150,7 @@ public record Managers(Optional<List<NodeSummary>> nodes) {
         List<NodeSummary> left =
                 all().stream().filter(node -> !leaving.contains(node.hostname())).toList();
         if (left.size() == count()) {
-            return Optional.empty();
+            return doubtAbout(leaving);
         }
         if (left.isEmpty()) {
             return Optional.of("no manager is left, and the cluster's data goes with the last one");

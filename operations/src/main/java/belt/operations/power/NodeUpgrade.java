@@ -10,6 +10,7 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.machine.MachineOperations;
 import belt.operations.power.NodeUpgradePlan.Scope;
 import belt.operations.power.NodeUpgradePlan.Step;
+import belt.operations.relocation.Relocation;
 import belt.operations.ssh.ClusterSsh;
 import belt.provider.Machine;
 import belt.provision.ssh.SshClient;
@@ -28,8 +29,13 @@ import java.util.Set;
 /// @param progress shows how far each node is
 /// @param scope what is upgraded beside beltd
 /// @param batch how many workers at once
+/// @param agreed what the operator was told of tasks and their data
 public record NodeUpgrade(
-        ClusterContext clusterContext, Progress progress, Scope scope, int batch) {
+        ClusterContext clusterContext,
+        Progress progress,
+        Scope scope,
+        int batch,
+        Relocation agreed) {
     /// @param nodes all nodes of the cluster
     /// @return one outcome a node, except for those not tried after a failure
     public List<Outcome<Machine>> run(NodeUpgradePlan plan, List<NodeSummary> nodes)
@@ -46,7 +52,9 @@ public record NodeUpgrade(
             steps.stream()
                     .filter(Step::interrupts)
                     .forEach(step -> progress.state(step.machine().name(), "moving its tasks"));
-            new Evacuation(clusterContext, apis).begin(moving);
+            var evacuation = new Evacuation(clusterContext, apis);
+            evacuation.requireAsPlanned(moving, agreed);
+            evacuation.begin(moving);
         } catch (BeltException e) {
             steps.forEach(step -> failed.put(step.machine().name(), e));
             return outcomes(steps, failed);

@@ -4,18 +4,21 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.power.PackageUpgrades.Newer;
+import belt.operations.relocation.Forecast;
+import belt.operations.relocation.Relocation;
 import belt.operations.ssh.ClusterSsh;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -175,10 +178,13 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
     /// Workers whose tasks go on together, then the others in batches, then managers sequentially, the leader last.
     List<List<Step>> batches(List<NodeSummary> nodes, int size) {
         var batches = new ArrayList<List<Step>>();
-        for (List<Step> group :
-                new Managers(Optional.of(nodes)).inTurn(steps, step -> step.machine().name())) {
+        for (List<Step> group : Managers.of(nodes).inTurn(steps, step -> step.machine().name())) {
             List<Step> calm = group.stream().filter(step -> !step.interrupts()).toList();
-            List<Step> others = group.stream().filter(Step::interrupts).toList();
+            List<Step> others =
+                    group.stream()
+                            .filter(Step::interrupts)
+                            .sorted(Comparator.comparing(step -> !step.interrupted()))
+                            .toList();
             if (!calm.isEmpty()) {
                 batches.add(calm);
             }
@@ -187,6 +193,24 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             }
         }
         return batches;
+    }
+
+    /// What becomes of the tasks that have to move, batch after batch.
+    public Relocation relocation(ClusterContext clusterContext, List<NodeSummary> nodes, int size)
+            throws InterruptedException {
+        if (interrupted().isEmpty()) {
+            return Relocation.NONE;
+        }
+        List<List<NodeSummary>> groups =
+                batches(nodes, size).stream()
+                        .map(batch ->
+                                batch.stream().filter(Step::interrupts).map(Step::node).toList())
+                        .toList();
+        try (Apis apis = Apis.of(clusterContext.invocation().silent(), clusterContext.cluster())) {
+            return Forecast.of(apis.manager().client())
+                    .inTurn(groups, Evacuation::availabilityAfter)
+                    .result();
+        }
     }
 
     /// The plan, a line a node.

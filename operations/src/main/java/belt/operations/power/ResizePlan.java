@@ -19,7 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Which machines get another size, and the consequences. Nothing is changed yet.
@@ -126,6 +128,14 @@ public record ResizePlan(List<Change> changes, List<Machine> same) {
 
     public long down() {
         return changes.stream().filter(Change::down).count();
+    }
+
+    /// The names of these machines.
+    public Set<String> stopped() {
+        return changes.stream()
+                .filter(Change::down)
+                .map(change -> change.machine().name())
+                .collect(Collectors.toSet());
     }
 
     public List<String> lines() {

@@ -6,7 +6,6 @@ import belt.core.ProblemCode;
 public enum UpgradeProblem implements ProblemCode {
     NO_MANAGER("manager.not-a-manager", "Name managers: belt node ls shows them"),
     NO_NODE("upgrade.not-a-node", "Name nodes: belt node ls shows them"),
-    NO_ROOM("upgrade.no-room", "Add a node, or upgrade fewer at once with --batch"),
     QUORUM("manager.too-few", "Make more managers with belt node promote NODE");
 
     private final String id;

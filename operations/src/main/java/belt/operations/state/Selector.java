@@ -68,6 +68,14 @@ public final class Selector {
         return plain().anyMatch(Selector::isLabel);
     }
 
+    /// The keys of the labels by which machines are left out.
+    public List<String> excludingLabels() {
+        return words.stream()
+                .filter(word -> word.startsWith("!") && isLabel(word.substring(1)))
+                .map(word -> word.substring(1, word.indexOf('=')))
+                .toList();
+    }
+
     /// Whether a word is about what a machine does now.
     public boolean asksForStates() {
         return plain().anyMatch("@down"::equals);

@@ -15,13 +15,15 @@ import java.util.List;
 /// @param stacksFirst whether a service of the file gets a port that one of a stack releases
 /// @param waiting services that match the file and do not run yet, a line each
 /// @param whole whether this is all; else the rest shows once the steps are done
+/// @param risks what the steps put at risk
 public record Comparison(
         CurrentState currentState,
         List<UpStep> steps,
         List<StackPlan> stacks,
         boolean stacksFirst,
         List<String> waiting,
-        boolean whole) {
+        boolean whole,
+        UpRisks risks) {
     public Comparison {
         steps = List.copyOf(steps);
         stacks = List.copyOf(stacks);
@@ -56,13 +58,15 @@ public record Comparison(
                 UpPlanner.plan(
                         file, currentState, SizeNames.of(file, currentState, clusterContext));
         PoolCheck.check(file, steps, currentState, clusterContext, apis);
+        List<StackPlan> stacks = whole ? compose.plan(apis, all) : List.of();
         return new Comparison(
                 currentState,
                 new FileRules(file, compose, clusterContext).around(steps, all, apis),
-                whole ? compose.plan(apis, all) : List.of(),
+                stacks,
                 whole && compose.givesPorts(all),
                 waiting(compose.allServices(), all),
-                whole);
+                whole,
+                UpRisks.of(clusterContext, apis, currentState, steps, stacks));
     }
 
     /// With a cluster that does not exist yet.
@@ -76,7 +80,8 @@ public record Comparison(
                 compose.planNew(),
                 false,
                 List.of(),
-                true);
+                true,
+                UpRisks.NONE);
     }
 
     private static List<String> waiting(List<String> services, CurrentState currentState) {

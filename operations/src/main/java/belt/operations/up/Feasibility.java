@@ -5,10 +5,10 @@ import belt.client.ServiceDraft;
 import belt.core.BeltException;
 import belt.operations.file.ClusterFile;
 import belt.operations.file.FileProblem;
+import belt.operations.relocation.PlannedNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,8 +18,6 @@ public final class Feasibility {
     /// A node as it will be once the file is applied.
     private record Candidate(
             String name, boolean manager, boolean engine, Map<String, String> labels) {}
-
-    private static final String LABELS = "node.labels.";
 
     /// What beltd listens on, and the networks between nodes.
     private static final Set<String> NODES_OWN =
@@ -136,27 +134,9 @@ public final class Feasibility {
 
     /// Whether a node meets a rule, as far as a file can tell: some keys only the cluster knows.
     private static boolean mayMeet(Candidate node, String rule) {
-        int at = rule.contains("==") ? rule.indexOf("==") : rule.indexOf("!=");
-        if (at < 1) {
-            return true; // the cluster reports the mistake
-        }
-        String key = rule.substring(0, at).strip();
-        String value = rule.substring(at + 2).strip();
-        boolean equal = rule.charAt(at) == '=';
-        return switch (key.toLowerCase(Locale.ROOT)) {
-            case "node.role" ->
-                    (node.manager() ? "manager" : "worker").equalsIgnoreCase(value) == equal;
-            case "node.hostname" -> node.name().equalsIgnoreCase(value) == equal;
-            case "node.id", "node.ip", "node.platform.os", "node.platform.arch" -> true;
-            default -> {
-                boolean label = key.regionMatches(true, 0, LABELS, 0, LABELS.length());
-                String has =
-                        label ? node.labels().getOrDefault(key.substring(LABELS.length()), "") : "";
-                yield label
-                        ? has.equalsIgnoreCase(value) == equal
-                        : key.regionMatches(true, 0, "engine.labels.", 0, 14);
-            }
-        };
+        return rule.matches("(?i)\\s*node\\.i[dp]\\s*[=!]=.*")
+                || new PlannedNode(node.name(), node.manager(), node.labels(), null, 0)
+                        .mayMeet(rule);
     }
 
     private static String describe(List<Candidate> nodes) {

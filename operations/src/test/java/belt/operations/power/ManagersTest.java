@@ -75,17 +75,20 @@ class ManagersTest {
     }
 
     @Test
-    void whereNobodyCanTellAllGoInTurnAndNothingIsEndangered() {
-        var unknown = new Managers(Optional.empty());
+    void whereNobodyCanTellAllGoInTurnAndOnlyWorkersAreHarmless() {
+        var unknown = new Managers(Optional.empty(), Set.of("a", "b"), Set.of("b"));
         assertThat(unknown.inTurn(List.of("a", "b"), name -> name))
                 .containsExactly(List.of("a"), List.of("b"));
-        assertThat(unknown.lossWithout(Set.of("a", "b"))).isEmpty();
+        assertThat(unknown.lossWithout(Set.of("a", "b")).orElseThrow())
+                .contains("a quorum without a (");
+        assertThat(unknown.lossAfter(Set.of("a"))).isPresent();
+        assertThat(unknown.lossAfter(Set.of("b", "outside"))).isEmpty();
         assertThat(Managers.NONE.inTurn(List.of("a", "b"), name -> name))
                 .containsExactly(List.of("a", "b"));
     }
 
     static Managers managers(NodeSummary... nodes) {
-        return new Managers(Optional.of(List.of(nodes)));
+        return Managers.of(List.of(nodes));
     }
 
     static NodeSummary worker(String name) {

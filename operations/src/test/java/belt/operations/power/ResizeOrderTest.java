@@ -11,6 +11,7 @@ import belt.provider.MachineSize;
 import belt.provider.MachineState;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ResizeOrderTest {
@@ -59,7 +60,10 @@ class ResizeOrderTest {
 
     @Test
     void whereNobodyAnswersTheyGoOneByOne() {
-        var order = ResizeOrder.of(List.of(down("a"), down("b")), new Managers(Optional.empty()));
+        var order =
+                ResizeOrder.of(
+                        List.of(down("a"), down("b")),
+                        new Managers(Optional.empty(), Set.of("a", "b"), Set.of("b")));
         assertThat(names(order)).containsExactly(List.of("a"), List.of("b"));
     }
 

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.core.Outcome;
@@ -15,6 +16,7 @@ import belt.operations.cluster.Providers;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
 import belt.operations.power.Managers;
+import belt.operations.power.Outage;
 import belt.operations.power.PowerChange;
 import belt.operations.power.PowerRun;
 import belt.operations.ssh.ClusterSsh;
@@ -26,6 +28,7 @@ import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// `belt machine start`, `stop`, `restart`, `kill`.
@@ -129,12 +132,13 @@ final class Power implements Command {
         if (change == PowerChange.START) {
             return Managers.NONE;
         }
-        if (change == PowerChange.RESTART) {
-            return Managers.of(call.invocation(), clusterContext.cluster());
-        }
-        Managers managers = Managers.ofSome(call.invocation(), clusterContext.cluster());
-        managers.lossWithout(machines.stream().map(Machine::name).collect(Collectors.toSet()))
+        Managers managers = Managers.of(call.invocation(), clusterContext.cluster());
+        Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
+        var outage = new Outage(clusterContext, managers, names);
+        boolean restarts = change == PowerChange.RESTART;
+        (restarts ? managers.doubtAbout(names) : managers.lossWithout(names))
                 .ifPresent(call.out()::warn);
+        new RelocationGuard(call, restarts ? outage.ofRestart() : outage.ofStop()).show();
         return managers;
     }
 

@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.term.TerminalPrompt;
 import belt.core.BeltException;
@@ -15,9 +16,11 @@ import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
 import belt.operations.power.Managers;
 import belt.operations.power.NodeCleanup;
+import belt.operations.power.Outage;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// `belt machine rm`.
 final class Rm implements Command {
@@ -51,17 +54,14 @@ final class Rm implements Command {
                                             + machine.provider()
                                             + " "
                                             + machine.id()));
+            warn(call, clusterContext, machines);
             return Exit.DONE;
         }
         List<String> names = machines.stream().map(Machine::name).toList();
         call.out().line("About to remove " + String.join(", ", names));
         call.out()
                 .line("WARNING: This action will delete both local reference and remote instance.");
-        if (machines.size() < clusterContext.cluster().inventory().machines().size()) {
-            Managers.ofSome(call.invocation(), clusterContext.cluster())
-                    .lossWithout(Set.copyOf(names))
-                    .ifPresent(call.out()::warn);
-        }
+        warn(call, clusterContext, machines);
         boolean sure = call.has(force) || call.has(Globals.YES);
         new TerminalPrompt(call.io(), sure, List.of()).confirm("Are you sure?");
         try (var _ = call.interrupts().during(call.again());
@@ -72,6 +72,18 @@ final class Rm implements Command {
             remove(call, clusterContext, machines, new MachineOperations(clusterContext, progress));
         }
         return Exit.DONE;
+    }
+
+    /// Docker Machine asks for no risk, so the effect on the rest of the cluster is only printed.
+    private static void warn(Call call, ClusterContext clusterContext, List<Machine> machines)
+            throws InterruptedException {
+        if (machines.size() < clusterContext.cluster().inventory().machines().size()) {
+            Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
+            Managers managers = Managers.of(call.invocation(), clusterContext.cluster());
+            managers.lossWithout(names).ifPresent(call.out()::warn);
+            new RelocationGuard(call, new Outage(clusterContext, managers, names).ofRemoval())
+                    .show();
+        }
     }
 
     private void remove(

@@ -3,13 +3,19 @@ package belt.cli.command.history;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
+import belt.cli.command.node.Quorum;
 import belt.client.ClusterClient;
+import belt.client.HistoryEntry;
+import belt.client.JsonObject;
+import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
 import belt.operations.history.Undo;
 import belt.operations.history.UndoGuard;
 import belt.operations.invocation.RequestProblem;
+import belt.operations.relocation.Forecast;
 import java.util.List;
 
 /// `belt undo`.
@@ -35,9 +41,11 @@ final class UndoCommand implements Command {
             new UndoGuard(call.invocation(), apis, undo.entry()).check(number != 0);
             if (call.planning()) {
                 plan.forEach(call.out()::plan);
+                confirmRisks(call, client, undo.entry());
                 return Exit.DONE;
             }
             plan.forEach(call.out()::applied);
+            confirmRisks(call, client, undo.entry());
             call.prompt()
                     .confirm(
                             "Undo change %d, '%s' by %s?"
@@ -50,6 +58,19 @@ final class UndoCommand implements Command {
             call.out().next("belt history");
             return Exit.DONE;
         }
+    }
+
+    /// The former spec of a node may drain or demote it.
+    private static void confirmRisks(Call call, ClusterClient client, HistoryEntry entry) {
+        JsonObject before = entry.before();
+        if (before == null || !entry.kind().equals("node")) {
+            return;
+        }
+        NodeSummary node = client.requireNode(entry.id());
+        if (before.text("Role").equals("worker")) {
+            Quorum.check(call, client, List.of(node));
+        }
+        new RelocationGuard(call, Forecast.of(client).change(node, before).result()).confirm();
     }
 
     private static long number(String text) {

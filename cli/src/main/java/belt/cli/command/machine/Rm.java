@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.NodeSummary;
@@ -21,6 +22,7 @@ import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
 import belt.operations.power.Managers;
 import belt.operations.power.NodeCleanup;
+import belt.operations.power.Outage;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +60,7 @@ final class Rm implements Command {
                         call.invocation(), clusterContext.cluster(), call.arguments(), all);
         if (call.planning()) {
             chosen.forEach(machine -> call.out().plan(line(machine, look)));
-            confirmed(call, chosen, chosen.size() == all.size());
+            confirmed(call, clusterContext, chosen, look);
             return Exit.DONE;
         }
         chosen.stream()
@@ -68,7 +70,7 @@ final class Rm implements Command {
                 .forEach(type ->
                         HostRequirements.of(type).requireNoBlocker(call.invocation(), type));
         boolean whole = chosen.size() == all.size();
-        List<NodeSummary> nodes = confirmed(call, chosen, whole);
+        List<NodeSummary> nodes = confirmed(call, clusterContext, chosen, look);
         try (var _ = call.interrupts().during(call.again());
                 var _ = MachineOperations.lock(clusterContext, "rm");
                 Progress progress = call.progress("rm")) {
@@ -105,14 +107,27 @@ final class Rm implements Command {
     /// Asks about the risks.
     ///
     /// @return the nodes to remove from the cluster: none if it has no quorum any more.
-    private static List<NodeSummary> confirmed(Call call, List<Machine> chosen, boolean whole)
+    private static List<NodeSummary> confirmed(
+            Call call,
+            ClusterContext clusterContext,
+            List<Machine> chosen,
+            MachineOperations.Look look)
             throws InterruptedException {
+        boolean whole = chosen.size() == look.machines().size();
         Set<String> names = chosen.stream().map(Machine::name).collect(Collectors.toSet());
-        Managers managers =
-                whole ? Managers.NONE : Managers.ofSome(call.invocation(), call.cluster());
+        Managers managers = whole ? Managers.NONE : Managers.of(call.invocation(), call.cluster());
         managers.toleranceAfter(names).ifPresent(call.out()::say);
+        new RelocationGuard(call, new Outage(clusterContext, managers, names).ofRemoval()).show();
         confirm(call, call.cluster().name(), chosen, whole);
-        Optional<String> loss = managers.lossAfter(names);
+        List<String> existing =
+                chosen.stream()
+                        .filter(machine -> !look.vanished().contains(machine.id()))
+                        .map(Machine::name)
+                        .toList();
+        Optional<String> loss =
+                managers.nodes().isPresent()
+                        ? managers.lossAfter(names)
+                        : managers.doubtAbout(existing);
         loss.ifPresent(what -> Risks.accept(call.invocation(), what, Risk.LOSE_QUORUM));
         return loss.isPresent() ? List.of() : managers.nodesOf(names);
     }

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.command.op.LongChange;
 import belt.client.NodeSummary;
@@ -56,8 +57,10 @@ final class ManagerUpgradeCommand implements Command {
                         : call.invocation();
         ClusterContext clusterContext = ClusterContext.of(invocation, call.cluster());
         ManagerUpgradePlan plan = plan(call, clusterContext);
+        var guard = new RelocationGuard(call, plan.relocation(clusterContext));
         if (call.planning()) {
             plan.lines().forEach(call.out()::plan);
+            guard.confirm();
             if (plan.resize() != null) {
                 call.out().plan(plan.resize().cost());
             }
@@ -76,6 +79,7 @@ final class ManagerUpgradeCommand implements Command {
         }
         HostRequirements.of(clusterContext.provider())
                 .requireNoBlocker(call.invocation(), clusterContext.provider());
+        guard.confirm();
         confirm(call, clusterContext, plan);
         LongChange.run(
                 call,

@@ -3,6 +3,7 @@ package belt.cli.command.node;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.NodeSummary;
@@ -13,6 +14,7 @@ import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.operation.OperationRecorder;
 import belt.operations.power.Evacuation;
+import belt.operations.relocation.Forecast;
 import java.util.List;
 
 /// `belt node drain`.
@@ -27,8 +29,9 @@ final class NodeDrain implements Command {
                 .example("belt node drain node2", "before its machine is switched off")
                 .example("belt node update --availability active node2", "it gets tasks again")
                 .note(
-                        "If a task cannot run elsewhere, or the wait is ended, the nodes get their availability back. belt node"
-                                + " update --availability drain neither waits nor looks.");
+                        "Refused if a task has no other place; needs --accept-risk data-loss if a volume stays behind. If a task fails"
+                                + " elsewhere, or the wait is ended, the nodes get their availability back. belt node update --availability"
+                                + " drain neither waits nor asks.");
     }
 
     @Override
@@ -36,10 +39,15 @@ final class NodeDrain implements Command {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
             List<NodeSummary> nodes = NodeNames.require(call, apis.manager(), call.arguments());
+            var guard =
+                    new RelocationGuard(
+                            call, Forecast.of(apis.manager().client()).drain(nodes).result());
             if (call.planning()) {
                 nodes.forEach(node -> call.out().plan(line(node)));
+                guard.confirmMove();
                 return Exit.DONE;
             }
+            guard.confirmMove();
             List<String> names = nodes.stream().map(NodeSummary::hostname).toList();
             call.out().say("waiting until the tasks of " + NameRanges.of(names) + " run elsewhere");
             try (var _ = call.interrupts().during(call.again())) {

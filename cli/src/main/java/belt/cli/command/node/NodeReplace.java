@@ -3,6 +3,7 @@ package belt.cli.command.node;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.command.op.LongChange;
 import belt.cli.output.Result;
@@ -27,7 +28,7 @@ final class NodeReplace implements Command {
                 .note(
                         "NEW is a machine that belt has made a node of: belt create. OLD is demoted if it is a manager, its tasks move,"
                                 + " and it leaves the cluster; its machine stays until belt rm. After an interruption the same command"
-                                + " goes on.");
+                                + " goes on. Volumes are not copied: if a service has one on OLD, it needs --accept-risk data-loss.");
     }
 
     @Override
@@ -53,10 +54,16 @@ final class NodeReplace implements Command {
         }
         NodeReplacement.requireFree(clusterContext, old, next);
         NodeReplacement.requireDaemon(clusterContext, next);
-        NodeReplacement.requireMovable(clusterContext, old);
+        var guard =
+                new RelocationGuard(call, NodeReplacement.relocation(clusterContext, old, next));
         if (call.planning()) {
             call.out().plan("+ node " + next.name() + "  joins as a " + old.role());
             call.out().plan("- node " + old.hostname() + "  its tasks move, and it leaves");
+        }
+        guard.show();
+        NodeReplacement.requireMovable(old, guard.relocation());
+        guard.ask();
+        if (call.planning()) {
             return Exit.DONE;
         }
         call.prompt().confirm("Replace node " + old.hostname() + " by " + next.name() + "?");

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.NodeSummary;
@@ -11,6 +12,8 @@ import belt.core.BeltException;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.invocation.Risks;
+import belt.operations.relocation.Forecast;
+import java.util.List;
 
 /// `belt node rm`.
 final class NodeRm implements Command {
@@ -30,12 +33,24 @@ final class NodeRm implements Command {
     public int run(Call call) throws InterruptedException {
         try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
             Apis.Reached manager = apis.manager();
-            for (NodeSummary node : NodeNames.require(call, manager, call.arguments())) {
-                if (call.planning()) {
+            List<NodeSummary> nodes = NodeNames.require(call, manager, call.arguments());
+            List<NodeSummary> removable =
+                    nodes.stream()
+                            .filter(node -> !node.manager() && (!node.ready() || call.has(force)))
+                            .toList();
+            var guard =
+                    new RelocationGuard(
+                            call, Forecast.of(manager.client()).remove(removable).result());
+            if (call.planning()) {
+                for (NodeSummary node : nodes) {
                     call.out().plan("- node " + node.hostname());
                     refusal(call, node);
-                    continue;
                 }
+                guard.confirm();
+                return Exit.DONE;
+            }
+            guard.confirm();
+            for (NodeSummary node : nodes) {
                 remove(call, apis.changes(manager.client()), node);
                 call.out().result(Result.of("node", node.hostname(), "removed"), node.hostname());
             }

@@ -3,6 +3,7 @@ package belt.cli.command.node;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
@@ -12,6 +13,7 @@ import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.join.JoinProblem;
 import belt.operations.machine.ManagerRules;
+import belt.operations.relocation.Forecast;
 import java.util.List;
 
 /// `belt node promote` and `belt node demote`.
@@ -51,6 +53,9 @@ final class NodeRole implements Command {
             if (!up) {
                 Quorum.check(call, manager.client(), nodes);
             }
+            Forecast forecast = Forecast.of(manager.client());
+            nodes.forEach(node -> forecast.change(node, node.spec().put(role(), "Role")));
+            new RelocationGuard(call, forecast.result()).show();
             for (NodeSummary node : nodes) {
                 if (call.planning()) {
                     call.out().plan(planLine(node));

@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.command.service.KeyValues;
 import belt.cli.output.Result;
@@ -16,6 +17,7 @@ import belt.operations.api.Apis;
 import belt.operations.api.SpecDiff;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.machine.ManagerRules;
+import belt.operations.relocation.Forecast;
 import java.util.List;
 import java.util.Map;
 
@@ -70,6 +72,9 @@ final class NodeUpdate implements Command {
             if (call.find(role).filter(wanted -> wanted == Role.WORKER).isPresent()) {
                 Quorum.check(call, manager.client(), nodes);
             }
+            Forecast forecast = Forecast.of(manager.client());
+            nodes.forEach(node -> forecast.change(node, changed(call, node.spec())));
+            new RelocationGuard(call, forecast.result()).show();
             for (NodeSummary node : nodes) {
                 JsonObject spec = changed(call, node.spec());
                 if (call.planning()) {

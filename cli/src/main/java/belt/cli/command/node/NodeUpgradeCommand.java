@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.command.op.LongChange;
 import belt.client.NodeSummary;
@@ -26,10 +27,10 @@ import belt.operations.power.Managers;
 import belt.operations.power.NodeUpgrade;
 import belt.operations.power.NodeUpgradePlan;
 import belt.operations.power.NodeUpgradePlan.Scope;
+import belt.operations.relocation.Relocation;
 import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// `belt node upgrade`.
 final class NodeUpgradeCommand implements Command {
@@ -86,8 +87,11 @@ final class NodeUpgradeCommand implements Command {
         NodeUpgradePlan plan =
                 NodeUpgradePlan.of(
                         clusterContext, machines(call, clusterContext, nodes), nodes, scope);
+        Relocation relocation = plan.relocation(clusterContext, nodes, together);
+        var guard = new RelocationGuard(call, relocation);
         if (call.planning()) {
             plan.lines().forEach(call.out()::plan);
+            guard.confirmMove();
             confirmQuorum(call, plan, nodes);
             return Exit.DONE;
         }
@@ -98,6 +102,7 @@ final class NodeUpgradeCommand implements Command {
         }
         HostRequirements.of(clusterContext.provider())
                 .requireNoBlocker(invocation, clusterContext.provider());
+        guard.confirmMove();
         confirm(call, clusterContext, plan, nodes);
         LongChange.run(
                 call,
@@ -106,7 +111,7 @@ final class NodeUpgradeCommand implements Command {
                 "node upgrade",
                 progress -> {
                     List<Outcome<Machine>> outcomes =
-                            new NodeUpgrade(clusterContext, progress, scope, together)
+                            new NodeUpgrade(clusterContext, progress, scope, together, relocation)
                                     .run(plan, nodes);
                     OutcomeSummary.remember(clusterContext.cluster(), outcomes);
                     OutcomeSummary.require(outcomes, "were not upgraded");
@@ -145,7 +150,7 @@ final class NodeUpgradeCommand implements Command {
     }
 
     private static void confirmQuorum(Call call, NodeUpgradePlan plan, List<NodeSummary> nodes) {
-        var managers = new Managers(Optional.of(nodes));
+        var managers = Managers.of(nodes);
         List<String> vital = managers.vital(plan.interrupted());
         if (!vital.isEmpty() && managers.count() > 1) {
             Risks.confirm(call.invocation(), Managers.whileDown(vital), Risk.LOSE_QUORUM);

@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The effect of removing managers: more than half of the remaining ones must answer, or the cluster has no quorum.
-final class Quorum {
+public final class Quorum {
     private Quorum() {}
 
     /// Asks to accept the risk if the quorum would be lost; a plan only names it.
-    static void check(Call call, ClusterClient client, List<NodeSummary> nodes) {
+    public static void check(Call call, ClusterClient client, List<NodeSummary> nodes) {
         List<String> leaving =
                 nodes.stream().filter(NodeSummary::manager).map(NodeSummary::hostname).toList();
         if (leaving.isEmpty()) {
             return;
         }
         String names = String.join(", ", leaving);
-        var managers = new Managers(Optional.of(client.nodes()));
+        var managers = Managers.of(client.nodes());
         if (managers.count() > leaving.size()) { // the cluster refuses to lose its last manager
             managers.toleranceAfter(Set.copyOf(leaving)).ifPresent(call.out()::say);
             Optional<String> loss =

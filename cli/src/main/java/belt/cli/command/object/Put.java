@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.core.FileFailure;
@@ -40,8 +41,10 @@ final class Put implements Command {
         ClusterObjects objects = read(call, call.argument(0));
         try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
             ObjectPlan plan = ObjectPlan.of(objects, apis.manager().client());
+            var guard = new RelocationGuard(call, plan.relocation(apis.manager().client()));
             if (call.planning()) {
                 plan.lines().forEach(call.out()::plan);
+                guard.confirm();
                 return Exit.DONE;
             }
             if (!plan.changes()) {
@@ -49,6 +52,7 @@ final class Put implements Command {
                 return Exit.DONE;
             }
             plan.lines().forEach(call.out()::plan);
+            guard.confirm();
             plan.run(call.invocation(), apis);
             if (!call.has(detach) && !objects.services().isEmpty()) {
                 try (Progress progress = call.progress("put");

@@ -4,12 +4,15 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.command.op.LongChange;
 import belt.cli.output.Result;
 import belt.core.Outcome;
 import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.Nodes;
+import belt.operations.cluster.StoppedMachines;
 import belt.operations.invocation.Risk;
 import belt.operations.invocation.Risks;
 import belt.operations.machine.HostRequirements;
@@ -17,8 +20,10 @@ import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
 import belt.operations.operation.OperationRecorder;
 import belt.operations.power.Managers;
+import belt.operations.power.Outage;
 import belt.operations.power.PowerChange;
 import belt.operations.power.PowerRun;
+import belt.operations.relocation.Relocation;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.List;
@@ -76,14 +81,19 @@ final class Power implements Command {
                                                     + machine.name()
                                                     + "  "
                                                     + change.word()));
-            confirm(call, machines, managers(call, clusterContext), machines.size() == all.size());
+            confirm(
+                    call,
+                    clusterContext,
+                    machines,
+                    managers(call, clusterContext),
+                    machines.size() == all.size());
             return Exit.DONE;
         }
         HostRequirements.of(clusterContext.provider())
                 .requireNoBlocker(call.invocation(), clusterContext.provider());
         confirm(call, clusterContext, machines);
         Managers managers = managers(call, clusterContext);
-        confirm(call, machines, managers, machines.size() == all.size());
+        confirm(call, clusterContext, machines, managers, machines.size() == all.size());
         OperationRecorder.Work work =
                 progress -> {
                     progress.expect(machines.size());
@@ -115,8 +125,7 @@ final class Power implements Command {
     private Managers managers(Call call, ClusterContext clusterContext)
             throws InterruptedException {
         return switch (change) {
-            case STOP -> Managers.ofSome(call.invocation(), clusterContext.cluster());
-            case RESTART -> Managers.of(call.invocation(), clusterContext.cluster());
+            case STOP, RESTART -> Managers.of(call.invocation(), clusterContext.cluster());
             case START, KILL -> Managers.NONE;
         };
     }
@@ -135,21 +144,50 @@ final class Power implements Command {
     }
 
     /// @param whole whether no machine of the cluster is left running: then the outage is intended
-    private void confirm(Call call, List<Machine> machines, Managers managers, boolean whole) {
-        Set<String> names = names(machines);
+    private void confirm(
+            Call call,
+            ClusterContext clusterContext,
+            List<Machine> machines,
+            Managers managers,
+            boolean whole)
+            throws InterruptedException {
+        Set<String> names =
+                names(machines.stream().filter(each -> !StoppedMachines.isRecorded(each)).toList());
+        var outage = new Outage(clusterContext, managers, names);
         if (change == PowerChange.STOP && !whole) {
             managers.toleranceWithout(names).ifPresent(call.out()::say);
             managers.lossWithout(names)
                     .ifPresent(loss -> Risks.accept(call.invocation(), loss, Risk.LOSE_QUORUM));
+            confirmData(call, outage, outage.ofStop());
         }
         if (change == PowerChange.RESTART) {
             List<String> vital = managers.vital(names);
             if (!vital.isEmpty() && managers.count() > 1) {
                 Risks.confirm(call.invocation(), Managers.whileDown(vital), Risk.LOSE_QUORUM);
             }
+            confirmRestart(call, outage);
             if (managers.nodes().isEmpty() && machines.size() > 1) {
                 call.out().say(ONE_BY_ONE);
             }
+        }
+    }
+
+    /// Asks about machines that are down for a while. A cluster's only node has no other way, and nobody to lose its tasks to.
+    static void confirmRestart(Call call, Outage outage) throws InterruptedException {
+        if (Nodes.all(call.cluster()).size() > 1) {
+            outage.managers()
+                    .doubtAbout(outage.machines())
+                    .ifPresent(doubt -> Risks.accept(call.invocation(), doubt, Risk.LOSE_QUORUM));
+            confirmData(call, outage, outage.ofRestart());
+        }
+    }
+
+    /// That the managers do not answer is asked about once.
+    private static void confirmData(Call call, Outage outage, Relocation relocation) {
+        var guard = new RelocationGuard(call, relocation);
+        guard.show();
+        if (outage.managers().doubtAbout(outage.machines()).isEmpty()) {
+            guard.ask();
         }
     }
 

@@ -10,9 +10,11 @@ import belt.core.Words;
 import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.invocation.Risk;
+import belt.operations.invocation.Risks;
 import belt.operations.machine.HostRequirements;
 import belt.operations.machine.MachineOperations;
 import belt.operations.power.Managers;
+import belt.operations.power.Outage;
 import belt.operations.power.ResizeOrder;
 import belt.operations.power.ResizePlan;
 import belt.operations.power.ResizeRun;
@@ -48,6 +50,7 @@ final class Resize implements Command {
         ResizePlan plan = ResizePlan.of(clusterContext, chosen, size);
         if (call.planning()) {
             plan.lines().forEach(call.out()::plan);
+            confirmedOrder(call, clusterContext, plan);
             call.out().plan(plan.cost());
             return Exit.DONE;
         }
@@ -58,8 +61,8 @@ final class Resize implements Command {
         }
         HostRequirements.of(clusterContext.provider())
                 .requireNoBlocker(call.invocation(), clusterContext.provider());
-        ResizeOrder order = ResizeOrder.of(plan.changes(), managers(call, clusterContext, plan));
-        confirm(call, clusterContext, plan, order);
+        confirm(call, clusterContext, plan);
+        ResizeOrder order = confirmedOrder(call, clusterContext, plan);
         LongChange.run(
                 call,
                 clusterContext,
@@ -72,8 +75,7 @@ final class Resize implements Command {
         return Exit.DONE;
     }
 
-    private static void confirm(
-            Call call, ClusterContext clusterContext, ResizePlan plan, ResizeOrder order) {
+    private static void confirm(Call call, ClusterContext clusterContext, ResizePlan plan) {
         String question =
                 "Resize "
                         + Words.count(plan.changes().size(), "machine")
@@ -91,9 +93,19 @@ final class Resize implements Command {
         } else if (plan.down() > 0) {
             call.prompt().confirm(question);
         }
+    }
+
+    /// Asks about the risks of stopping the machines.
+    private static ResizeOrder confirmedOrder(
+            Call call, ClusterContext clusterContext, ResizePlan plan) throws InterruptedException {
+        Managers managers = managers(call, clusterContext, plan);
+        ResizeOrder order = ResizeOrder.of(plan.changes(), managers);
         if (!order.endangered().isEmpty()) {
-            call.prompt().confirm(Managers.whileDown(order.endangered()), Risk.LOSE_QUORUM);
+            Risks.confirm(
+                    call.invocation(), Managers.whileDown(order.endangered()), Risk.LOSE_QUORUM);
         }
+        Power.confirmRestart(call, new Outage(clusterContext, managers, plan.stopped()));
+        return order;
     }
 
     /// The managers; queried only if a machine has to be stopped.

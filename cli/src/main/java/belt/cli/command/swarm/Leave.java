@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
@@ -14,13 +15,18 @@ import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
+import belt.operations.cluster.ClusterContext;
 import belt.operations.invocation.Risk;
 import belt.operations.invocation.Risks;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.power.Managers;
+import belt.operations.power.Outage;
 import belt.operations.power.UpgradeProblem;
 import belt.operations.state.ClusterState;
 import belt.provider.Machine;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// `belt swarm leave`: the machine stays, and is in no cluster any more.
 final class Leave implements Command {
@@ -57,6 +63,7 @@ final class Leave implements Command {
                             + ", managers or not?",
                     Risk.LOSE_QUORUM);
         }
+        confirmData(call, cluster, machines);
         if (call.planning()) {
             refusals(call, cluster, machines);
             return Exit.DONE;
@@ -81,6 +88,25 @@ final class Leave implements Command {
             OutcomeSummary.require(outcomes, "did not leave");
         }
         return Exit.DONE;
+    }
+
+    /// With `--force` a risk was asked for already, which is enough where no cluster is left or none answers.
+    private void confirmData(Call call, ClusterState cluster, List<Machine> machines)
+            throws InterruptedException {
+        Managers managers = Managers.of(call.invocation(), cluster);
+        Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
+        var guard =
+                new RelocationGuard(
+                        call,
+                        new Outage(ClusterContext.of(call.invocation(), cluster), managers, names)
+                                .ofRemoval());
+        guard.show();
+        boolean goesOn =
+                managers.nodes().orElse(List.of()).stream()
+                        .anyMatch(node -> !names.contains(node.hostname()));
+        if (goesOn || !call.has(force)) {
+            guard.ask();
+        }
     }
 
     /// Managers cannot leave without force.

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.operations.Progress;
@@ -12,6 +13,7 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.doctor.JoinCheck;
 import belt.operations.file.ClusterFile;
 import belt.operations.invocation.Risk;
+import belt.operations.invocation.Risks;
 import belt.operations.machine.Cost;
 import belt.operations.machine.HostRequirements;
 import belt.operations.machine.MachineOperations;
@@ -30,6 +32,7 @@ import belt.operations.up.FileRules;
 import belt.operations.up.FileSites;
 import belt.operations.up.ReplacedNodes;
 import belt.operations.up.UnmanagedObjects;
+import belt.operations.up.UpRisks;
 import belt.operations.up.UpRunner;
 import belt.operations.up.UpStep;
 import belt.provider.ProviderType;
@@ -222,6 +225,7 @@ final class Up implements Command {
             if (plan.steps().stream().anyMatch(UpStep.Provision.class::isInstance)) {
                 NodeBundles.requireAny(call.io().environment());
             }
+            confirmRisks(call, plan.risks());
             confirm(call, file.name(), plan.steps(), cost);
             for (HostRequirements each : missing) {
                 each.installWithConsent(call.invocation());
@@ -244,6 +248,12 @@ final class Up implements Command {
             var changes = new ClusterChanges(clusterContext, apis, progress);
             return new UpRunner(clusterContext, changes, progress, false).cost(steps);
         }
+    }
+
+    private static void confirmRisks(Call call, UpRisks risks) {
+        new RelocationGuard(call, risks.relocation()).confirm();
+        risks.quorumLoss()
+                .ifPresent(loss -> Risks.accept(call.invocation(), loss, Risk.LOSE_QUORUM));
     }
 
     /// Machines that cost money, and the removal of a machine with its disk, are named risks here as for `belt create`
@@ -306,6 +316,7 @@ final class Up implements Command {
         }
         packages(missing(needs, compose, plan.steps())).forEach(call.out()::plan);
         plan.lines().forEach(call.out()::plan);
+        confirmRisks(call, plan.risks());
         if (plan.isEmpty()) {
             plan.waiting().forEach(call.out()::plan);
         }

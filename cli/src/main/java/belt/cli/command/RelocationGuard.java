@@ -1,0 +1,55 @@
+package belt.cli.command;
+
+import belt.operations.invocation.Risk;
+import belt.operations.invocation.Risks;
+import belt.operations.relocation.Relocation;
+
+/// Tells the operator what a change of nodes does to tasks and their data, before the change and in its plan.
+public record RelocationGuard(Call call, Relocation relocation) {
+    /// Names volumes and tasks. By itself for a command that asks for a risk anyway, or asks as little as Docker does.
+    public void show() {
+        relocation
+                .lines()
+                .forEach(line -> {
+                    if (call.planning()) {
+                        call.out().plan(line);
+                    } else {
+                        call.out().warn(line.substring(2).replaceFirst(" {2}", ": "));
+                    }
+                });
+        if (!relocation.doubt().isEmpty()) {
+            call.out().warn(relocation.doubt());
+        }
+    }
+
+    /// Names them, and asks for the risk `data-loss` if data stays behind.
+    public void confirm() {
+        show();
+        ask();
+    }
+
+    /// The same for a command that waits until the tasks run elsewhere: it is refused if they cannot.
+    public void confirmMove() {
+        show();
+        relocation
+                .findRefusal()
+                .ifPresent(refusal -> {
+                    if (!call.planning()) {
+                        throw refusal;
+                    }
+                    Risks.refused(
+                            call.invocation(),
+                            refusal.getMessage() + ": " + refusal.remedy().orElseThrow());
+                });
+        ask();
+    }
+
+    /// Only asks. The risk's name is enough without `-y`: some of these commands have no other question.
+    public void ask() {
+        if (call.planning() || !call.prompt().accepts(Risk.DATA_LOSS)) {
+            relocation
+                    .findLoss()
+                    .ifPresent(loss -> Risks.accept(call.invocation(), loss, Risk.DATA_LOSS));
+        }
+    }
+}

@@ -1,0 +1,292 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.cli.hosts.ChangeGate.Change;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// What the commands that move tasks find out first, in a real cluster.
+@ExtendWith(SharedCluster.Resolver.class)
+class RelocationTest {
+    private static final String ON_WORKERS = "constraints: [node.role==worker]";
+    private static final String DB =
+            "volumes: ['data:/data'], deploy: {placement: {" + ON_WORKERS + "}}";
+
+    /// Runs a test beside the service `shop_db` alone, and gives it the name of a node with a task.
+    private static void with(
+            SharedCluster shared, String service, BiConsumer<HostedCluster, String> test)
+            throws Throwable {
+        shared.use(cluster -> {
+            clear(cluster);
+            String node = deploy(cluster, service);
+            cluster.gate().reset();
+            test.accept(cluster, node);
+            clear(cluster);
+            cluster.assertWhole();
+        });
+    }
+
+    private static void clear(HostedCluster cluster) {
+        cluster.api().services().forEach(each -> cluster.api().removeService(each.id()));
+        cluster.await("no task", () -> cluster.tasks().isEmpty());
+    }
+
+    private static String deploy(HostedCluster cluster, String service) {
+        write(
+                cluster,
+                "shop.yaml",
+                "services: {db: {image: hello, " + service + "}}\nvolumes: {data: {}}\n");
+        cluster.belt("stack deploy -d --resolve-image never -c shop.yaml shop");
+        cluster.await(
+                "its tasks",
+                () ->
+                        cluster.api().services().stream()
+                                .allMatch(each -> each.running() > 0 && each.missing() == 0));
+        return Collections.min(cluster.tasks().values());
+    }
+
+    private static void write(HostedCluster cluster, String file, String text) {
+        try {
+            Files.writeString(cluster.folder().resolve(file), text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void assertAsks(HostedCluster cluster, String line, String node) {
+        cluster.gate().reset();
+        BeltRun plan = cluster.belt(line + " --plan");
+        assertThat(plan.out).as(line).contains("~ volume shop_data  stays behind on " + node);
+        assertThat(plan.err).as(line).contains("asks for the risk data-loss");
+        assertThat(cluster.belt(10, line).err)
+                .contains("volume shop_data", "data-loss was not accepted");
+        assertThat(cluster.gate().changes()).as(line).isEmpty();
+    }
+
+    @Test
+    void aVolumeStaysBehindOnlyIfTheRiskIsAccepted(SharedCluster shared) throws Throwable {
+        with(
+                shared,
+                DB,
+                (cluster, node) -> {
+                    for (String verb :
+                            List.of(
+                                    "node drain",
+                                    "node upgrade --reboot",
+                                    "node rm -f",
+                                    "swarm leave",
+                                    "rm",
+                                    "stop",
+                                    "restart",
+                                    "resize --accept-risk cost 8gb")) {
+                        assertAsks(cluster, verb + " " + node, node);
+                    }
+                    assertAsks(cluster, "node replace " + node + " " + cluster.spare(), node);
+                    assertThat(cluster.belt("node drain --plan " + cluster.follower()).err)
+                            .isEmpty();
+
+                    cluster.belt("node drain --accept-risk data-loss " + node);
+                    assertThat(cluster.tasks().values()).hasSize(1).doesNotContain(node);
+                    assertAsks(cluster, "node rm -f " + node, node);
+                    cluster.belt("node update --availability active " + node);
+                });
+    }
+
+    @Test
+    void aDatabaseThatALabelPinsIsNotStopped(SharedCluster shared) throws Throwable {
+        with(
+                shared,
+                DB,
+                (cluster, node) -> {
+                    cluster.belt("node update --label-add disk=db " + node);
+                    clear(cluster);
+                    deploy(cluster, DB.replace("node.role==worker", "node.labels.disk==db"));
+                    Map<String, String> tasks = cluster.tasks();
+                    cluster.gate().reset();
+
+                    BeltRun plan = cluster.belt("node drain --plan " + node);
+                    assertThat(plan.out)
+                            .contains(
+                                    "~ task shop_db.1  no other place than "
+                                            + node
+                                            + " (node.labels.disk==db), with volume shop_data");
+                    assertThat(plan.err).contains("this will be refused");
+                    cluster.belt(10, "node drain --accept-risk data-loss " + node);
+                    cluster.belt(10, "node upgrade --reboot");
+                    assertThat(cluster.belt("restart --plan " + node).err)
+                            .doesNotContain("data-loss");
+                    assertThat(cluster.gate().changes()).isEmpty();
+                    assertThat(cluster.tasks()).isEqualTo(tasks);
+
+                    // the new node gets the label, and no volume
+                    String replace = "node replace " + node + " " + cluster.spare();
+                    assertAsks(cluster, replace, node);
+                    cluster.belt("service scale -d shop_db=0");
+                    cluster.await(
+                            "no record of a task", () -> cluster.api().tasks(Map.of()).isEmpty());
+                    assertAsks(cluster, replace, node);
+                    cluster.belt("node update --label-rm disk " + node);
+                });
+    }
+
+    @Test
+    void theRoomOnOtherNodesIsCounted(SharedCluster shared) throws Throwable {
+        String workers = "placement: {" + ON_WORKERS + "}";
+        Map<String, String> reasons =
+                Map.of(
+                        "deploy: {replicas: 4, resources: {reservations: {memory: 300M}}, "
+                                + workers
+                                + "}",
+                        "not enough memory left",
+                        "deploy: {replicas: 4, placement: {max_replicas_per_node: 3, "
+                                + ON_WORKERS
+                                + "}}",
+                        "the limit of 3",
+                        "ports: [{target: 80, published: 80, mode: host}], deploy: {replicas: 2, "
+                                + workers
+                                + "}",
+                        "port 80/tcp is in use",
+                        "deploy: {restart_policy: {condition: none}}",
+                        "restart condition is none");
+        for (Map.Entry<String, String> each : reasons.entrySet()) {
+            with(
+                    shared,
+                    each.getKey(),
+                    (cluster, node) -> {
+                        assertThat(cluster.belt(10, "node drain " + node).err)
+                                .containsPattern("task shop_db.\\d: no other place")
+                                .contains(each.getValue());
+                        assertThat(cluster.gate().changes()).isEmpty();
+                    });
+        }
+    }
+
+    @Test
+    void aSmallerMachineTakesNoPlace(SharedCluster shared) throws Throwable {
+        with(
+                shared,
+                "deploy: {replicas: 2, resources: {reservations: {memory: 600M}}, placement: {"
+                        + ON_WORKERS
+                        + "}}",
+                (cluster, node) -> {
+                    cluster.belt("resize --accept-risk cost 512mb " + cluster.spare());
+                    assertThat(cluster.belt(10, "node replace " + node + " " + cluster.spare()).err)
+                            .contains("not enough memory left");
+                });
+    }
+
+    @Test
+    void aBatchFindsRoomOnTheOneBefore(SharedCluster shared) throws Throwable {
+        with(
+                shared,
+                "deploy: {replicas: 3, placement: {max_replicas_per_node: 3, " + ON_WORKERS + "}}",
+                (cluster, _) -> {
+                    assertThat(cluster.belt("node upgrade --reboot --plan").err)
+                            .doesNotContain("refused");
+                    assertThat(cluster.belt("node upgrade --reboot --batch 2 --plan").err)
+                            .contains("refused");
+                });
+    }
+
+    @Test
+    void aGlobalServiceComesBackToItsVolume(SharedCluster shared) throws Throwable {
+        with(
+                shared,
+                DB.replace("deploy: {", "deploy: {mode: global, "),
+                (cluster, node) -> {
+                    assertThat(cluster.belt("node drain --plan " + node).out)
+                            .doesNotContain("shop");
+                    assertAsks(cluster, "swarm leave " + node, node);
+                });
+    }
+
+    @Test
+    void aDemotionMovesWhatMustRunOnAManager(SharedCluster shared) throws Throwable {
+        with(
+                shared,
+                DB.replace("worker", "manager"),
+                (cluster, node) -> {
+                    cluster.release();
+                    assertAsks(cluster, "manager upgrade " + node, node);
+                    assertThat(cluster.belt("node demote --plan " + node).out)
+                            .contains("volume shop_data");
+                });
+    }
+
+    @Test
+    void aFileMovesTasksByRolesAndByConstraints(SharedCluster shared) throws Throwable {
+        with(
+                shared,
+                DB,
+                (cluster, node) -> {
+                    String size = cluster.belt("ls " + node + " -o template={{size}}").out.strip();
+                    write(
+                            cluster,
+                            "role.yaml",
+                            "cluster: demo\nprovider: hosted\nmachines: [{name: %s, role: manager, size: %s}]\n"
+                                    .formatted(node, size));
+                    assertAsks(cluster, "up role.yaml", node);
+
+                    String leader = cluster.leader();
+                    write(
+                            cluster,
+                            "moved.yaml",
+                            "name: shop\nservices: {db: {image: hello, "
+                                    + DB.replace("worker", "manager")
+                                    + "}}\nvolumes: {data: {}}\n");
+                    write(
+                            cluster,
+                            "app.yaml",
+                            "cluster: demo\nprovider: hosted\nmachines: [{name: %s, role: manager, size: %s}]\ncompose: moved.yaml\n"
+                                    .formatted(
+                                            leader,
+                                            cluster.belt("ls " + leader + " -o template={{size}}")
+                                                    .out
+                                                    .strip()));
+                    assertAsks(cluster, "up app.yaml", node);
+                });
+    }
+
+    @Tag("full")
+    @Test
+    void aVolumeThatIsNewSinceThePlanEndsAnUpgrade(SharedCluster shared) throws Throwable {
+        with(
+                shared,
+                DB,
+                (cluster, _) -> {
+                    clear(cluster);
+                    List<String> workers = cluster.workers();
+                    cluster.gate()
+                            .at(
+                                    new Change(workers.getFirst() + ": stop", 1),
+                                    () -> deploy(cluster, DB));
+                    assertThat(cluster.belt(9, "node upgrade --reboot").err)
+                            .contains("data-loss was not accepted");
+                    assertThat(cluster.tasks().values()).containsExactly(workers.getLast());
+                });
+    }
+
+    @Tag("full")
+    @Test
+    void managersWithoutALeaderAreStillManagers(SharedCluster shared) throws Throwable {
+        shared.use(cluster -> {
+            String left = cluster.follower();
+            cluster.managers().stream()
+                    .filter(each -> !each.equals(left))
+                    .forEach(each -> cluster.host(each).switchOff());
+            assertThat(cluster.belt(10, "rm --accept-risk data-loss " + left).err)
+                    .contains("lose-quorum was not accepted: cannot find out");
+            assertThat(cluster.gate().changes()).isEmpty();
+        });
+        shared.close();
+    }
+}

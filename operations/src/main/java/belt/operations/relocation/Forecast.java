@@ -1,0 +1,331 @@
+package belt.operations.relocation;
+
+import belt.client.ClusterClient;
+import belt.client.JsonObject;
+import belt.client.NodeSummary;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Plays a change through on a copy of the cluster's state, to find the data that stays behind and the tasks that have no other place.
+/// Only reads. Not thread-safe.
+///
+/// ```java
+/// Relocation relocation = Forecast.of(client).drain(nodes).result();
+/// ```
+public final class Forecast {
+    private final Map<String, PlannedNode> nodes = new LinkedHashMap<>();
+    private final Map<String, ServiceSummary> services = new LinkedHashMap<>();
+    private final TaskPlaces tasks;
+    private final Scheduling scheduling;
+
+    /// Keys of the nodes that take tasks.
+    private final Set<String> active = new LinkedHashSet<>();
+
+    /// Those that lose all their tasks, and those among them that never come back.
+    private final Set<String> drained = new LinkedHashSet<>();
+
+    private final Set<String> removed = new LinkedHashSet<>();
+
+    /// Those whose tasks may no longer meet their constraints.
+    private final Set<String> changed = new LinkedHashSet<>();
+
+    private final Set<Relocation.Data> data = new LinkedHashSet<>();
+    private final List<Relocation.Stranded> stranded = new ArrayList<>();
+
+    private Forecast(ClusterClient client) {
+        tasks = new TaskPlaces(client);
+        scheduling = new Scheduling(client, tasks);
+        for (NodeSummary node : client.nodes()) {
+            nodes.put(node.id(), PlannedNode.of(node));
+            // after an election nodes are unknown until their next heartbeat
+            if (!node.state().equals("down") && node.availability().equals("active")) {
+                active.add(node.id());
+            }
+            if (!node.ready()) {
+                scheduling.alter(node.id());
+            }
+        }
+        for (ServiceSummary service : client.services()) {
+            services.put(service.id(), service);
+            scheduling.put(service.id(), service.spec());
+        }
+    }
+
+    /// @param client a manager's
+    public static Forecast of(ClusterClient client) {
+        return new Forecast(client);
+    }
+
+    /// Nodes lose their tasks, and stay in the cluster: they are drained, or their machines are stopped.
+    public Forecast drain(Collection<NodeSummary> those) {
+        those.forEach(node -> drained.add(node.id()));
+        return this;
+    }
+
+    /// Groups of nodes lose their tasks one after the other, and each is back before the next one.
+    ///
+    /// @param availability what a node has when it is back
+    public Forecast inTurn(
+            List<List<NodeSummary>> groups, Function<NodeSummary, String> availability) {
+        tasks.read("node", groups.stream().flatMap(List::stream).map(NodeSummary::id).toList());
+        for (List<NodeSummary> group : groups) {
+            drain(group).settle();
+            for (NodeSummary node : group) {
+                scheduling.alter(node.id());
+                if (availability.apply(node).equals("active") && nodes.containsKey(node.id())) {
+                    active.add(node.id());
+                }
+            }
+        }
+        return this;
+    }
+
+    /// Nodes leave the cluster.
+    public Forecast remove(Collection<NodeSummary> those) {
+        those.forEach(node -> removed.add(node.id()));
+        return drain(those);
+    }
+
+    /// A node gets another spec.
+    public Forecast change(NodeSummary node, JsonObject spec) {
+        nodes.put(node.id(), PlannedNode.of(node, spec));
+        scheduling.alter(node.id());
+        if (spec.text("Availability").equals("active") && !node.state().equals("down")) {
+            active.add(node.id());
+            changed.add(node.id());
+        } else {
+            active.remove(node.id());
+        }
+        return spec.text("Availability").equals("drain") ? drain(List.of(node)) : this;
+    }
+
+    /// A machine joins.
+    ///
+    /// @param memoryBytes 0 if unknown
+    public Forecast join(
+            String name, boolean manager, Map<String, String> labels, long memoryBytes) {
+        nodes.put(name, new PlannedNode(name, manager, labels, null, memoryBytes));
+        active.add(name);
+        scheduling.alter(name);
+        return this;
+    }
+
+    /// A service gets another spec.
+    public Forecast changeService(String id, UnaryOperator<JsonObject> change) {
+        ServiceSummary service = services.get(id);
+        if (service != null) {
+            Placement before = scheduling.of(id);
+            scheduling.put(id, change.apply(service.spec()));
+            if (!before.equals(scheduling.of(id))) {
+                scheduling.alter(id);
+                tasks.read("service", List.of(id));
+                nodes.keySet().stream()
+                        .filter(key ->
+                                tasks.live(key).stream()
+                                        .anyMatch(task -> task.serviceId().equals(id)))
+                        .forEach(changed::add);
+            }
+        }
+        return this;
+    }
+
+    /// A service is removed: its tasks need no place.
+    public Forecast removeService(String id) {
+        services.remove(id);
+        scheduling.remove(id);
+        return this;
+    }
+
+    /// What all of it comes to.
+    public Relocation result() {
+        settle();
+        return new Relocation(List.copyOf(data), stranded, "");
+    }
+
+    /// Moves the tasks for the changes so far; further changes happen after that.
+    public void settle() {
+        changed.addAll(drained);
+        changed.retainAll(nodes.keySet());
+        tasks.read("node", changed);
+        List<PlannedNode> concerned = planned(changed);
+        active.removeAll(removed);
+        List<PlannedNode> returning = planned(active);
+        active.removeAll(drained);
+        nodes.keySet().removeAll(removed);
+        List<PlannedNode> open = planned(active);
+        for (PlannedNode node : concerned) {
+            if (removed.contains(node.key())) {
+                abandon(node);
+            }
+            evicted(node)
+                    .forEach((service, own) -> {
+                        // a task that waits goes to whichever node has room first
+                        if (returning.stream()
+                                .anyMatch(other ->
+                                        !other.key().equals(node.key())
+                                                && scheduling.of(service.id()).allows(other))) {
+                            own.forEach(task -> leaveData(service, task, node));
+                        }
+                        place(service, own, node, open);
+                    });
+        }
+        changed.clear();
+        drained.clear();
+        removed.clear();
+    }
+
+    private List<PlannedNode> planned(Set<String> keys) {
+        return keys.stream().map(key -> Objects.requireNonNull(nodes.get(key))).toList();
+    }
+
+    /// The tasks that need another node, the largest first. Those of global services only end.
+    private Map<ServiceSummary, List<TaskSummary>> evicted(PlannedNode node) {
+        var evicted =
+                new TreeMap<ServiceSummary, List<TaskSummary>>(
+                        Comparator.comparingLong((ServiceSummary each) ->
+                                        -scheduling.of(each.id()).memoryBytes())
+                                .thenComparing(ServiceSummary::name));
+        for (TaskSummary task : tasks.live(node.key())) {
+            ServiceSummary service = services.get(task.serviceId());
+            if (service != null
+                    && !service.mode().startsWith("global")
+                    && (drained.contains(node.key())
+                            || !scheduling.of(service.id()).allows(node))) {
+                evicted.computeIfAbsent(service, _ -> new ArrayList<>()).add(task);
+            }
+        }
+        evicted.values().forEach(own -> own.sort(Comparator.comparingLong(TaskSummary::slot)));
+        return evicted;
+    }
+
+    private void place(
+            ServiceSummary service,
+            List<TaskSummary> own,
+            PlannedNode from,
+            List<PlannedNode> open) {
+        Placement placement = scheduling.of(service.id());
+        if (service.mode().equals("replicated")
+                && service.spec()
+                        .text("TaskTemplate", "RestartPolicy", "Condition")
+                        .equals("none")) {
+            strand(service, own, from, "its restart condition is none");
+            return;
+        }
+        var left = new ArrayDeque<>(own);
+        String reason = "";
+        for (PlannedNode node : open) {
+            if (!placement.allows(node)) {
+                continue;
+            }
+            Optional<String> obstacle = scheduling.findObstacle(service, node);
+            while (obstacle.isEmpty()) {
+                if (!placement.needsRoom()) {
+                    return; // all fit there, and are in nobody's way
+                }
+                tasks.move(left.remove(), from.key(), node.key());
+                if (left.isEmpty()) {
+                    return;
+                }
+                obstacle = scheduling.findObstacle(service, node);
+            }
+            reason = reason.isEmpty() ? obstacle.get() : reason;
+        }
+        strand(
+                service,
+                List.copyOf(left),
+                from,
+                reason.isEmpty() ? exclusion(placement, open) : reason);
+    }
+
+    /// The constraint that the fewest of these nodes meet.
+    private static String exclusion(Placement placement, Collection<PlannedNode> others) {
+        return placement.constraints().stream()
+                .filter(_ -> !others.isEmpty())
+                .min(
+                        Comparator.comparingLong(
+                                rule -> others.stream().filter(node -> node.mayMeet(rule)).count()))
+                .orElse("no other node is active");
+    }
+
+    /// A node that leaves takes along what ended tasks have written, and the only place of services that have no task now.
+    private void abandon(PlannedNode node) {
+        for (ServiceSummary service : services.values()) {
+            List<TaskSummary> own =
+                    tasks.started(node.key()).stream()
+                            .filter(task -> task.serviceId().equals(service.id()))
+                            .toList();
+            own.forEach(task -> leaveData(service, task, node));
+            Placement placement = scheduling.of(service.id());
+            if (!service.mode().equals("replicated")
+                    || placement.constraints().isEmpty()
+                    || !placement.allows(node)) {
+                continue;
+            }
+            if (own.isEmpty()
+                    && nodes.values().stream()
+                            .noneMatch(
+                                    other -> other.present() != null && placement.allows(other))) {
+                LocalMount.in(service.spec().object("TaskTemplate"))
+                        .forEach(mount ->
+                                data.add(new Relocation.Data(mount, service.name(), node.name())));
+            }
+            if (service.desired() > 0
+                    && nodes.values().stream().noneMatch(placement::allows)
+                    && Collections.disjoint(own, tasks.live(node.key()))) {
+                strand(service, List.of(), node, exclusion(placement, nodes.values()));
+            }
+        }
+    }
+
+    private void strand(
+            ServiceSummary service, List<TaskSummary> own, PlannedNode node, String reason) {
+        stranded.add(
+                new Relocation.Stranded(
+                        service.name(),
+                        node.name(),
+                        own.stream().map(task -> service.name() + "." + task.slot()).toList(),
+                        reason,
+                        scheduling.of(service.id()).constraints().contains(reason),
+                        own.stream()
+                                .flatMap(task -> mounts(service, task, node))
+                                .distinct()
+                                .toList()));
+    }
+
+    private void leaveData(ServiceSummary service, TaskSummary task, PlannedNode node) {
+        if (task.nodeId().equals(node.key())) { // else only this forecast has put it there
+            mounts(service, task, node)
+                    .forEach(mount ->
+                            data.add(new Relocation.Data(mount, service.name(), node.name())));
+        }
+    }
+
+    private static Stream<LocalMount> mounts(
+            ServiceSummary service, TaskSummary task, PlannedNode node) {
+        return LocalMount.in(task.document().object("Spec")).stream()
+                .map(mount ->
+                        mount.with(".Service.Name", service.name())
+                                .with(
+                                        ".Task.Slot",
+                                        task.slot() == 0
+                                                ? task.nodeId()
+                                                : Long.toString(task.slot()))
+                                .with(".Node.Hostname", node.name()));
+    }
+}

@@ -1,0 +1,127 @@
+package belt.operations.relocation;
+
+import belt.core.BeltException;
+import belt.core.NaturalOrder;
+import belt.operations.invocation.Risks;
+import belt.operations.service.ServiceProblem;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a change of nodes means for tasks, beyond that they move. Nothing is changed yet.
+///
+/// @param data what stays behind
+/// @param stranded services whose tasks have no other place
+/// @param doubt why neither is known; empty if they are
+public record Relocation(List<Data> data, List<Stranded> stranded, String doubt) {
+    /// No task is concerned.
+    public static final Relocation NONE = new Relocation(List.of(), List.of(), "");
+
+    /// Data that a service has on a node and will not have elsewhere.
+    public record Data(LocalMount mount, String service, String node) {
+        private String line() {
+            return "~ "
+                    + mount.text()
+                    + "  stays behind on "
+                    + node
+                    + ": service "
+                    + service
+                    + " goes on without its content";
+        }
+
+        private String text() {
+            return mount.text() + " of " + service + " on " + node;
+        }
+    }
+
+    /// Tasks of a service that no other node takes.
+    ///
+    /// @param tasks their names; none if the service has none there now
+    /// @param reason a constraint, or what the other nodes lack
+    /// @param pinned whether the reason is a constraint
+    /// @param mounts what they keep on the node
+    public record Stranded(
+            String service,
+            String node,
+            List<String> tasks,
+            String reason,
+            boolean pinned,
+            List<LocalMount> mounts) {
+        private String line() {
+            return (tasks.isEmpty() ? "~ service " + service : "~ task " + Risks.named(tasks))
+                    + "  no other place than "
+                    + node
+                    + " ("
+                    + reason
+                    + ")"
+                    + mounts.stream()
+                            .map(each -> ", with " + each.text())
+                            .collect(Collectors.joining());
+        }
+
+        /// The fact, for a message.
+        public String describe() {
+            return "service " + service + " can run on no other node (" + reason + ")";
+        }
+    }
+
+    public Relocation {
+        data = List.copyOf(data);
+        stranded = List.copyOf(stranded);
+    }
+
+    /// For nodes of which no manager can tell.
+    public static Relocation unknown(Collection<String> nodes, String why) {
+        return new Relocation(
+                List.of(),
+                List.of(),
+                "cannot find out which volumes and tasks are on "
+                        + Risks.named(nodes.stream().sorted(NaturalOrder.INSTANCE).toList())
+                        + " ("
+                        + why
+                        + ")");
+    }
+
+    /// The lines of a plan.
+    public List<String> lines() {
+        return Stream.concat(
+                        data.stream().map(Data::line).sorted(NaturalOrder.INSTANCE),
+                        stranded.stream().map(Stranded::line).sorted(NaturalOrder.INSTANCE))
+                .toList();
+    }
+
+    /// What the risk `data-loss` is asked for; empty if no data stays behind.
+    public Optional<String> findLoss() {
+        if (data.isEmpty()) {
+            return doubt.isEmpty() ? Optional.empty() : Optional.of("data may stay behind");
+        }
+        return Optional.of(
+                "data stays behind: " + Risks.named(data.stream().map(Data::text).toList()));
+    }
+
+    /// Why a command that waits until tasks run elsewhere must not begin.
+    public Optional<BeltException> findRefusal() {
+        return stranded.stream()
+                .findFirst()
+                .map(first ->
+                        new BeltException.Refused(
+                                        ServiceProblem.NO_ROOM,
+                                        first.node() + ": " + first.describe())
+                                .withDetail(
+                                        "its tasks go on; to stop them until the node is active again:")
+                                .withRemedy(
+                                        "belt node update --availability drain " + first.node()));
+    }
+
+    /// Without the data of services that an earlier plan has named.
+    public Relocation beyond(Relocation agreed) {
+        Set<String> named = agreed.data.stream().map(Data::service).collect(Collectors.toSet());
+        return new Relocation(
+                data.stream().filter(each -> !named.contains(each.service())).toList(),
+                stranded,
+                doubt);
+    }
+}

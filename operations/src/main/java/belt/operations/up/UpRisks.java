@@ -1,0 +1,147 @@
+package belt.operations.up;
+
+import belt.client.ClusterClient;
+import belt.client.JsonObject;
+import belt.client.NodeSummary;
+import belt.client.ServiceDraft;
+import belt.operations.api.Apis;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.power.Managers;
+import belt.operations.power.Outage;
+import belt.operations.relocation.Forecast;
+import belt.operations.relocation.Relocation;
+import belt.operations.stack.StackPlan;
+import belt.operations.stack.StackStep;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What the steps of `up` put at risk in a cluster that exists.
+///
+/// @param relocation what becomes of tasks and their data
+/// @param quorumLoss the warning about managers that are demoted or removed
+public record UpRisks(Relocation relocation, Optional<String> quorumLoss) {
+    static final UpRisks NONE = new UpRisks(Relocation.NONE, Optional.empty());
+
+    static UpRisks of(
+            ClusterContext clusterContext,
+            Apis apis,
+            CurrentState currentState,
+            List<UpStep> steps,
+            List<StackPlan> stacks)
+            throws InterruptedException {
+        if (currentState.nodes().isEmpty()) {
+            return unseen(clusterContext, steps);
+        }
+        if (steps.isEmpty() && stacks.stream().noneMatch(StackPlan::changes)) {
+            return NONE;
+        }
+        ClusterClient client = apis.manager().client();
+        List<NodeSummary> nodes = client.nodes();
+        Forecast forecast = Forecast.of(client);
+        changeServices(forecast, steps, stacks);
+        changeNodes(forecast, steps, nodes);
+        return new UpRisks(forecast.result(), quorumLoss(steps, nodes));
+    }
+
+    /// No manager has answered: there is no cluster yet, or the machines to remove are its silent managers.
+    private static UpRisks unseen(ClusterContext clusterContext, List<UpStep> steps)
+            throws InterruptedException {
+        Set<String> removed =
+                only(UpStep.RemoveMachines.class, steps)
+                        .flatMap(step -> step.names().stream())
+                        .collect(Collectors.toSet());
+        if (removed.isEmpty()) {
+            return NONE;
+        }
+        Managers managers = Managers.of(clusterContext.invocation(), clusterContext.cluster());
+        return new UpRisks(
+                new Outage(clusterContext, managers, removed).ofRemoval(),
+                managers.lossWithout(removed));
+    }
+
+    private static void changeServices(
+            Forecast forecast, List<UpStep> steps, List<StackPlan> stacks) {
+        only(UpStep.RemoveService.class, steps).forEach(step -> forecast.removeService(step.id()));
+        only(UpStep.UpdateService.class, steps)
+                .forEach(step ->
+                        forecast.changeService(
+                                step.id(),
+                                spec ->
+                                        ServiceMerge.of(ServiceDraft.of(spec), step.service())
+                                                .merged()
+                                                .over(spec)));
+        for (StackPlan stack : stacks) {
+            only(StackStep.RemoveService.class, stack.steps())
+                    .forEach(step -> forecast.removeService(step.id()));
+            only(StackStep.UpdateService.class, stack.steps())
+                    .forEach(step -> forecast.changeService(step.id(), _ -> step.spec()));
+        }
+    }
+
+    private static void changeNodes(
+            Forecast forecast, List<UpStep> steps, List<NodeSummary> nodes) {
+        Map<String, Map<String, String>> labels =
+                only(UpStep.SetLabels.class, steps)
+                        .collect(
+                                Collectors.toMap(UpStep.SetLabels::name, UpStep.SetLabels::labels));
+        Map<String, Boolean> roles =
+                only(UpStep.ChangeRole.class, steps)
+                        .collect(
+                                Collectors.toMap(
+                                        UpStep.ChangeRole::id, UpStep.ChangeRole::manager));
+        Set<String> removed =
+                only(UpStep.RemoveNode.class, steps)
+                        .map(UpStep.RemoveNode::id)
+                        .collect(Collectors.toSet());
+        for (UpStep.Join join : only(UpStep.Join.class, steps).toList()) {
+            join.names()
+                    .forEach(name ->
+                            forecast.join(
+                                    name, join.manager(), labels.getOrDefault(name, Map.of()), 0));
+        }
+        for (NodeSummary node : nodes) {
+            JsonObject spec = node.spec();
+            if (labels.containsKey(node.hostname())) {
+                spec.put(
+                        AppliedNode.merge(spec.textMap("Labels"), labels.get(node.hostname())),
+                        "Labels");
+            }
+            if (roles.containsKey(node.id())) {
+                spec.put(roles.get(node.id()) ? "manager" : "worker", "Role");
+            }
+            if (!spec.equals(node.spec())) {
+                forecast.change(node, spec);
+            }
+        }
+        forecast.remove(nodes.stream().filter(node -> removed.contains(node.id())).toList());
+    }
+
+    /// Steps that bring managers come first; then the leader, which refuses a demotion that costs the quorum, has the last word.
+    private static Optional<String> quorumLoss(List<UpStep> steps, List<NodeSummary> nodes) {
+        var leaving = new HashSet<String>();
+        for (UpStep step : steps) {
+            switch (step) {
+                case UpStep.RemoveNode(var name, _, _) -> leaving.add(name);
+                case UpStep.ChangeRole(var name, _, var manager) when !manager -> leaving.add(name);
+                case UpStep.Join(_, var manager) when !manager -> {}
+                case UpStep.Join _,
+                        UpStep.ChangeRole _,
+                        UpStep.StartMachines _,
+                        UpStep.Repair _ -> {
+                    return Optional.empty();
+                }
+                default -> {}
+            }
+        }
+        return Managers.of(nodes).lossAfter(leaving);
+    }
+
+    private static <T> Stream<T> only(Class<T> kind, List<?> steps) {
+        return steps.stream().filter(kind::isInstance).map(kind::cast);
+    }
+}
