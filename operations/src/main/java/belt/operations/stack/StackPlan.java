@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The steps that bring a cluster to what a stack's files say. Changes nothing.
 ///
@@ -277,6 +278,27 @@ public record StackPlan(String stack, List<StackStep> steps) {
             }
         }
         return used;
+    }
+
+    /// All that the steps send, with the content of secrets.
+    public List<JsonObject> specs() {
+        return steps.stream().flatMap(StackPlan::spec).toList();
+    }
+
+    private static Stream<JsonObject> spec(StackStep step) {
+        return switch (step) {
+            case StackStep.CreateNetwork(_, var body) -> Stream.of(body);
+            case StackStep.CreateFile(_, _, var spec) -> Stream.of(spec);
+            case StackStep.RepeatFile(_, var spec, _) -> Stream.of(spec);
+            case StackStep.CreateService(_, var spec) -> Stream.of(spec);
+            case StackStep.UpdateService(_, _, var spec, _) -> Stream.of(spec);
+            case StackStep.RemoveService _,
+                    StackStep.RemoveFile _,
+                    StackStep.RemoveNetwork _,
+                    StackStep.UnlikeNetwork _,
+                    StackStep.Keep _ ->
+                    Stream.empty();
+        };
     }
 
     /// Whether anything visible changes.

@@ -1,6 +1,7 @@
 package belt.operations.up;
 
 import belt.client.ClusterClient;
+import belt.client.JsonObject;
 import belt.client.PublishedPort;
 import belt.client.ServiceDraft;
 import belt.core.BeltException;
@@ -169,6 +170,11 @@ public final class ComposePart {
         return labels.containsKey(StackPlan.MARK)
                 || services().contains(service)
                 || spec.filter(stack -> stack.has(labels)).isPresent();
+    }
+
+    /// What the files come to, whatever the cluster has.
+    public List<JsonObject> specs() {
+        return planNew().stream().flatMap(plan -> plan.specs().stream()).toList();
     }
 
     /// The steps in a cluster that does not exist yet.

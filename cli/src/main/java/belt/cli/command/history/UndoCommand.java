@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.command.node.Quorum;
+import belt.cli.command.plan.PlanInputs;
 import belt.client.ClusterClient;
 import belt.client.HistoryEntry;
 import belt.client.JsonObject;
@@ -40,6 +41,7 @@ final class UndoCommand implements Command {
             List<String> plan = undo.plan(client);
             new UndoGuard(call.invocation(), apis, undo.entry()).check(number != 0);
             if (call.planning()) {
+                PlanInputs.add(undo.entry().number());
                 plan.forEach(call.out()::plan);
                 confirmRisks(call, client, undo.entry());
                 return Exit.DONE;

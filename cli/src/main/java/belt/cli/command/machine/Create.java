@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.command.plan.PlanInputs;
 import belt.core.BeltException;
 import belt.core.Durations;
 import belt.core.NaturalOrder;
@@ -118,6 +119,7 @@ final class Create implements Command {
             try (MachineProvider provider =
                     clusterContext.open(type.name(), machineOrder.options())) {
                 CreatePlan plan = provider.plan(machineOrder.request());
+                PlanInputs.add(clusterContext.options(type.name()));
                 print(call, type, plan);
                 sayOtherSizes(call, provider, machineOrder, plan);
             }

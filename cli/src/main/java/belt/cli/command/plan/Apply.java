@@ -9,6 +9,7 @@ import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.core.ShellWords;
 import belt.operations.invocation.Risk;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,9 +38,15 @@ final class Apply implements Command {
 
     @Override
     public int run(Call call) {
-        SavedPlan plan = SavedPlan.read(call.io().path(call.argument(0)));
+        Path file = call.io().path(call.argument(0));
+        SavedPlan plan = SavedPlan.read(file);
+        var inputs = new PlanInputs(file);
         requireItsCluster(call, plan);
-        Planner.Result now = new Planner(runner).plan(plan.words(), call.io(), plan.cluster());
+        Planner.Result now =
+                inputs.collect(
+                        plan.words(),
+                        call.io(),
+                        () -> new Planner(runner).plan(plan.words(), call.io(), plan.cluster()));
         if (!now.made()) {
             return now.exit();
         }
@@ -49,6 +56,7 @@ final class Apply implements Command {
             return Exit.DONE;
         }
         requireSame(plan, now.lines(), call.argument(0));
+        requireSameInputs(call, plan, inputs);
         if (call.planning()) {
             now.lines().forEach(call.out()::plan);
             return Exit.DONE;
@@ -85,6 +93,29 @@ final class Apply implements Command {
         }
     }
 
+    private static void requireSameInputs(Call call, SavedPlan plan, PlanInputs inputs) {
+        String file = call.argument(0);
+        if (plan.inputs().isEmpty()) {
+            if (!inputs.isEmpty()) {
+                call.out()
+                        .warn(
+                                file
+                                        + " was saved by an older belt: only its lines are compared, not the files");
+            }
+        } else if (!inputs.match(plan.inputs())) {
+            throw outdated(plan, file)
+                    .withDetail(
+                            "the lines are the same, but a file, a variable or an image that it uses has changed");
+        }
+    }
+
+    private static BeltException outdated(SavedPlan plan, String file) {
+        return new BeltException.Conflict(
+                        PlanProblem.OUTDATED,
+                        "'" + plan.command() + "' would do something else now than in " + file)
+                .withRemedy("belt plan --save " + file + " " + ShellWords.join(plan.words()));
+    }
+
     private static void requireSame(SavedPlan plan, List<String> now, String file) {
         if (now.equals(plan.lines())) {
             return;
@@ -93,14 +124,10 @@ final class Apply implements Command {
         plan.lines().forEach(more::remove);
         var fewer = new ArrayList<>(plan.lines());
         now.forEach(fewer::remove);
-        var problem =
-                new BeltException.Conflict(
-                        PlanProblem.OUTDATED,
-                        "'" + plan.command() + "' would do something else now than in " + file);
+
         var lines = new ArrayList<String>();
         more.stream().limit(SHOWN).forEach(line -> lines.add("now:  " + line));
         fewer.stream().limit(SHOWN).forEach(line -> lines.add("then: " + line));
-        throw problem.withDetail(String.join("\n", lines))
-                .withRemedy("belt plan --save " + file + " " + plan.command().substring(5));
+        throw outdated(plan, file).withDetail(String.join("\n", lines));
     }
 }

@@ -52,14 +52,17 @@ final class PlanCommand implements Command {
                     PlanProblem.SECRET, "a saved plan would hold a secret of the command line");
         }
         String cluster = call.find(Globals.CONTEXT).or(() -> call.workspace().active()).orElse("");
-        Planner.Result result = planner.plan(command, call.io(), cluster);
+        Path file = call.io().path(call.find(save).orElse(""));
+        var inputs = new PlanInputs(file);
+        Planner.Result result =
+                inputs.collect(command, call.io(), () -> planner.plan(command, call.io(), cluster));
         result.lines().forEach(call.out()::plan);
         if (!result.made()) {
             return result.exit();
         }
         if (kept) {
-            Path file = call.io().path(call.find(save).orElseThrow());
-            new SavedPlan(cluster, command, result.lines()).write(file);
+
+            new SavedPlan(cluster, command, result.lines(), inputs.seal()).write(file);
             call.out().next("belt apply " + call.find(save).orElseThrow());
         }
         return call.has(Globals.EXIT_CODE) ? result.exit() : Exit.DONE;

@@ -17,7 +17,8 @@ import java.util.List;
 /// @param cluster the cluster's name; empty if none was in use
 /// @param words those behind `belt`
 /// @param lines the plan, as printed
-record SavedPlan(String cluster, List<String> words, List<String> lines) {
+/// @param inputs the seal of its {@link PlanInputs}; empty in the plan of an older belt
+record SavedPlan(String cluster, List<String> words, List<String> lines, String inputs) {
     private static final int FORMAT = 1;
 
     /// The command as typed.
@@ -31,6 +32,7 @@ record SavedPlan(String cluster, List<String> words, List<String> lines) {
         members.put("cluster", cluster);
         members.put("words", words);
         members.put("plan", lines);
+        members.put("inputs", inputs);
         try {
             AtomicFile.of(file).write(Json.pretty(members).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
@@ -57,6 +59,7 @@ record SavedPlan(String cluster, List<String> words, List<String> lines) {
                             file + " is no saved plan that this belt can read")
                     .withRemedy("belt plan --save " + file + " COMMAND");
         }
-        return new SavedPlan(members.text("cluster"), words, members.texts("plan"));
+        return new SavedPlan(
+                members.text("cluster"), words, members.texts("plan"), members.text("inputs"));
     }
 }

@@ -7,6 +7,7 @@ import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.inventory.MachineInventory;
+import belt.cli.command.plan.PlanInputs;
 import belt.cli.output.View;
 import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
@@ -37,12 +38,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// `belt play`: a playbook in Ansible's form, on machines of the cluster.
 final class Play implements Command {
+    /// What a playbook usually has beside it. Which files it reads shows only while it runs.
+    private static final Pattern PARTS =
+            Pattern.compile(
+                    "roles|tasks|handlers|templates|files|(group_|host_)?vars|.*\\.(ya?ml|j2)");
+
     private final Opt<Boolean> check =
             Opt.flag("-C, --check").help("show what would change, change nothing");
     private final Opt<Boolean> diff =
@@ -152,6 +159,10 @@ final class Play implements Command {
         Optional<Inventory> file = inventoryFile(call);
         List<Machine> chosen = machines(call, playbook, file.orElse(null));
         if (call.planning()) {
+            PlanInputs.add(chosen.stream().map(Machine::name).toList());
+            PlanInputs.addFiles(
+                    call.io().path(call.argument(0)).resolveSibling(".").normalize(),
+                    PARTS.asMatchPredicate());
             tasks.forEach(task -> call.out().plan("~ task " + task.play() + ": " + task.task()));
             return Exit.DONE;
         }

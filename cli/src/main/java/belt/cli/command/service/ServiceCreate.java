@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.command.plan.PlanInputs;
 import belt.cli.output.Result;
 import belt.client.JsonObject;
 import belt.client.PlacementConstraint;
@@ -86,6 +87,7 @@ final class ServiceCreate implements Command {
         JsonObject wanted = wanted(call);
         warnOfLateOptions(call);
         if (call.planning()) {
+            PlanInputs.add(wanted);
             call.out().plan(planLine(wanted));
             return Exit.DONE;
         }

@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.command.plan.PlanInputs;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
@@ -88,6 +89,7 @@ final class ServiceUpdate implements Command {
                             ? seen.document().object("PreviousSpec")
                             : changed(call, seen, seen.spec());
             if (call.planning()) {
+                PlanInputs.add(spec.object("TaskTemplate"));
                 plan(call, seen, spec);
                 return Exit.DONE;
             }

@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.command.plan.PlanInputs;
 import belt.cli.command.service.ConvergenceDisplay;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
@@ -75,6 +76,7 @@ final class StackDeploy implements Command {
                             .resolve(wanted, live, call.get(resolve));
             StackPlan plan = StackPlan.of(resolved, live, leftovers);
             if (call.planning()) {
+                PlanInputs.add(plan.specs());
                 plan.lines().forEach(call.out()::plan);
                 return Exit.DONE;
             }

@@ -6,6 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
+import belt.cli.command.plan.PlanInputs;
 import belt.core.BeltException;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
@@ -20,6 +21,7 @@ import belt.operations.machine.MachineOperations;
 import belt.operations.node.NodeBundles;
 import belt.operations.operation.OperationRecorder;
 import belt.operations.service.Convergence;
+import belt.operations.stack.StackPlan;
 import belt.operations.state.ClusterState;
 import belt.operations.state.Workspace;
 import belt.operations.up.ClusterChanges;
@@ -311,6 +313,10 @@ final class Up implements Command {
             ComposePart compose,
             Comparison plan,
             List<ProviderType> needs) {
+        PlanInputs.add(
+                plan.whole()
+                        ? plan.stacks().stream().map(StackPlan::specs).toList()
+                        : compose.specs());
         if (plan.isEmpty() && plan.waiting().isEmpty()) {
             call.out().plan("nothing to do");
         }

@@ -1,0 +1,152 @@
+package belt.cli.command.plan;
+
+import belt.cli.term.Io;
+import belt.client.JsonObject;
+import belt.core.BeltException;
+import belt.core.FileFailure;
+import belt.core.RandomId;
+import belt.core.Sha256;
+import belt.core.json.Json;
+import belt.operations.invocation.RequestProblem;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/// What a command would act on beyond the lines of its plan, which are a summary: its files, and the specs that it makes of them. A saved
+/// plan has their digest. Used by the command's thread only.
+public final class PlanInputs {
+    private static final ScopedValue<PlanInputs> CURRENT = ScopedValue.newInstance();
+
+    /// The inputs may have a password, and a plan is handed around: each guess has to be slow.
+    private static final int ITERATIONS = 100_000;
+
+    private final List<String> digests = new ArrayList<>();
+    private final Path planFile;
+
+    /// @param planFile is no input, even if a word of the command names it
+    PlanInputs(Path planFile) {
+        this.planFile = planFile;
+    }
+
+    /// Binds a plan that is being saved or applied to a value; has no effect otherwise.
+    ///
+    /// @param value of JSON: texts, numbers, lists, maps, objects
+    public static void add(Object value) {
+        if (CURRENT.isBound()) {
+            CURRENT.get().digests.add(Sha256.ofText(Json.compact(sorted(value))));
+        }
+    }
+
+    /// The same for files in a folder and below it.
+    ///
+    /// @param wanted chooses among the names in the folder itself
+    public static void addFiles(Path folder, Predicate<String> wanted) {
+        if (!CURRENT.isBound()) {
+            return;
+        }
+        try (Stream<Path> entries = Files.list(folder)) {
+            for (Path entry :
+                    entries.filter(each -> wanted.test(each.getFileName().toString()))
+                            .sorted()
+                            .toList()) {
+                try (Stream<Path> files = Files.walk(entry, FileVisitOption.FOLLOW_LINKS)) {
+                    files.sorted()
+                            .forEach(file ->
+                                    CURRENT.get()
+                                            .addFile(folder.relativize(file).toString(), file));
+                }
+            }
+        } catch (IOException e) {
+            throw unreadable(folder, e);
+        } catch (UncheckedIOException e) {
+            throw unreadable(folder, Objects.requireNonNull(e.getCause()));
+        }
+    }
+
+    /// Collects what a command adds while it plans, and the files that its words name: `FILE`, `--option=FILE`, `@FILE`.
+    Planner.Result collect(List<String> words, Io io, Supplier<Planner.Result> plan) {
+        Planner.Result result = ScopedValue.where(CURRENT, this).call(plan::get);
+        if (result.made()) {
+            words.forEach(word -> addFile(word, io.path(word.replaceFirst("^(.*=)?@?", ""))));
+        }
+        return result;
+    }
+
+    private void addFile(String name, Path file) {
+        try {
+            if (Files.isRegularFile(file) && !file.equals(planFile)) {
+                digests.add(name + " " + Sha256.ofFile(file));
+            }
+        } catch (IOException e) {
+            throw unreadable(file, e);
+        }
+    }
+
+    private static BeltException unreadable(Path path, IOException e) {
+        return new BeltException.InvalidInput(
+                RequestProblem.BAD_VALUE, "cannot read " + path + ": " + FileFailure.reason(e), e);
+    }
+
+    private static @Nullable Object sorted(@Nullable Object value) {
+        return switch (value) {
+            case JsonObject object -> sorted(object.members());
+            case List<?> list -> list.stream().<@Nullable Object>map(PlanInputs::sorted).toList();
+            case Map<?, ?> map -> {
+                var members = new TreeMap<String, @Nullable Object>();
+                map.forEach((name, each) -> members.put(String.valueOf(name), sorted(each)));
+                yield members;
+            }
+            case null, default -> value;
+        };
+    }
+
+    boolean isEmpty() {
+        return digests.isEmpty();
+    }
+
+    /// `SALT:DIGEST`, with a new salt.
+    String seal() {
+        return seal(RandomId.next());
+    }
+
+    /// Whether they are those of an earlier {@link #seal()}.
+    boolean match(String seal) {
+        return seal.equals(seal(seal.replaceFirst(":.*", "")));
+    }
+
+    private String seal(String salt) {
+        var spec =
+                new PBEKeySpec(
+                        digests.toString().toCharArray(),
+                        (salt + ":").getBytes(StandardCharsets.UTF_8),
+                        isEmpty() ? 1 : ITERATIONS,
+                        256);
+        try {
+            return salt
+                    + ":"
+                    + HexFormat.of()
+                            .formatHex(
+                                    SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                                            .generateSecret(spec)
+                                            .getEncoded());
+        } catch (GeneralSecurityException e) {
+            throw new BeltException.Bug("every Java has PBKDF2", e);
+        }
+    }
+}
