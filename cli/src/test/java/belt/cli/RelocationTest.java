@@ -277,12 +277,17 @@ class RelocationTest {
 
     @Tag("full")
     @Test
-    void managersWithoutALeaderAreStillManagers(SharedCluster shared) throws Throwable {
+    void neitherAFreshLossNorAnElectionHidesTheRisk(SharedCluster shared) throws Throwable {
         shared.use(cluster -> {
-            String left = cluster.follower();
-            cluster.managers().stream()
-                    .filter(each -> !each.equals(left))
-                    .forEach(each -> cluster.host(each).switchOff());
+            String left = cluster.leader();
+            List<String> others =
+                    cluster.managers().stream().filter(each -> !each.equals(left)).toList();
+            cluster.host(others.getFirst()).switchOff();
+            assertThat(cluster.belt(10, "stop " + left).err)
+                    .contains("lose-quorum was not accepted");
+
+            cluster.host(others.getLast()).switchOff();
+            cluster.await("no leader", () -> cluster.api(left).ping().leaderless());
             assertThat(cluster.belt(10, "rm --accept-risk data-loss " + left).err)
                     .contains("lose-quorum was not accepted: cannot find out");
             assertThat(cluster.gate().changes()).isEmpty();

@@ -34,16 +34,19 @@ record ManagerSearch(Invocation invocation, ClusterState cluster) {
         if (nodes.isEmpty()) {
             return Managers.NONE;
         }
-        int some = Math.min(SOME, nodes.size());
+        int asked = Math.min(SOME, nodes.size());
         try (Apis apis = Apis.of(invocation, cluster)) {
-            var answering = new ArrayList<>(apis.answering(nodes.subList(0, some)));
+            var answering = new ArrayList<>(apis.answering(nodes.subList(0, asked)));
             Optional<List<NodeSummary>> known = findNodes(answering);
             if (known.isEmpty() && thorough && !answering.isEmpty()) {
-                List<Apis.Reached> rest = apis.answering(nodes.subList(some, nodes.size()));
+                List<Apis.Reached> rest = apis.answering(nodes.subList(asked, nodes.size()));
+                asked = nodes.size();
                 answering.addAll(rest);
                 known = findNodes(rest);
             }
-            return known.isPresent() ? Managers.of(known.get()) : unknown(nodes, answering);
+            return known.isPresent()
+                    ? confirmed(known.get(), nodes.subList(0, asked), answering)
+                    : unknown(nodes, answering);
         }
     }
 
@@ -78,6 +81,35 @@ record ManagerSearch(Invocation invocation, ClusterState cluster) {
             }
         }
         return Optional.empty();
+    }
+
+    /// The leader calls a manager reachable for seconds after it has died: one that was silent just now is not counted on.
+    private static Managers confirmed(
+            List<NodeSummary> listed, List<Machine> asked, List<Apis.Reached> answering) {
+        var silent = new HashSet<String>();
+        asked.forEach(each -> silent.add(each.name()));
+        answering.forEach(each -> silent.remove(each.machine().name()));
+        return Managers.of(
+                listed.stream()
+                        .map(node ->
+                                node.manager() && !node.leader() && silent.contains(node.hostname())
+                                        ? unreachable(node)
+                                        : node)
+                        .toList());
+    }
+
+    private static NodeSummary unreachable(NodeSummary node) {
+        return new NodeSummary(
+                node.id(),
+                node.version(),
+                node.hostname(),
+                node.role(),
+                node.availability(),
+                node.state(),
+                node.address(),
+                node.engineVersion(),
+                new NodeSummary.Standing(false, "unreachable"),
+                node.document());
     }
 
     private Managers unknown(List<Machine> nodes, List<Apis.Reached> answering) {
