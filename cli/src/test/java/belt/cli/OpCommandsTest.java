@@ -40,7 +40,13 @@ class OpCommandsTest {
             cluster.gate()
                     .at(new Change(worker + ": start", 1), cluster.host(worker)::failNextBoot);
             cluster.belt(7, "node upgrade --reboot --timeout 1s " + worker);
-            String id = cluster.belt("op ls -q").out.lines().toList().getLast();
+            String id =
+                    cluster.belt("op ls -q")
+                            .out
+                            .lines()
+                            .filter(each -> each.matches("\\d+"))
+                            .toList()
+                            .getLast();
             String again = "node upgrade --reboot --batch 1 " + worker;
             assertThat(cluster.belt(1, "op attach " + id).err)
                     .contains("try:  belt " + again + "\n");
@@ -63,6 +69,7 @@ class OpCommandsTest {
             assertThat(cluster.api().requireService("web").updateState()).startsWith("rollback");
             cluster.await(
                     "the way back", () -> images(cluster).equals(Collections.nCopies(5, "hello")));
+            cluster.belt("service rm web");
         });
     }
 

@@ -4,17 +4,20 @@ import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.client.TaskSummary;
+import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.operations.api.Apis;
 import belt.operations.api.Polling;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.OperateProblem;
 import belt.operations.machine.ManagerRules;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /// Changes of a cluster's nodes. Each may be repeated, goes to any manager that answers, and waits until it has taken
@@ -28,14 +31,24 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
         return apis.manager().client();
     }
 
+    /// All nodes. Like every request here it outlasts an election, and a manager that has just become a worker.
+    public List<NodeSummary> list() throws InterruptedException {
+        return read(ClusterClient::nodes);
+    }
+
+    private <T> T read(Function<ClusterClient, T> request) throws InterruptedException {
+        var answer = new ArrayList<T>();
+        settle("a manager answers", () -> answer.add(request.apply(manager())));
+        return answer.getFirst();
+    }
+
     /// Makes a node a manager or a worker, and waits until it is; the firewall follows.
     public void setRole(String nodeId, boolean asManager) throws InterruptedException {
         String role = asManager ? "manager" : "worker";
-        ClusterClient client = manager();
-        NodeSummary node = client.requireNode(nodeId);
+        NodeSummary node = read(client -> client.requireNode(nodeId));
         var rules = new ManagerRules(clusterContext);
         if (asManager) {
-            rules.add(node.hostname(), client);
+            rules.add(node.hostname(), manager());
         }
         change(node, spec -> spec.put(role, "Role"));
         settle(
@@ -75,12 +88,23 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
         if (isManager) {
             setRole(nodeId, false);
         }
-        NodeSummary node = manager().requireNode(nodeId);
+        NodeSummary node = read(client -> client.requireNode(nodeId));
         change(node, spec -> spec.put("drain", "Availability"));
         settle(
                 "no task runs on " + node.hostname(),
-                () -> !node.ready() || tasksOn(nodeId).stream().noneMatch(TaskSummary::running));
-        apis.changes(manager()).removeNode(nodeId, true);
+                () ->
+                        manager().requireNode(nodeId).state().equals("down")
+                                || tasksOn(nodeId).stream().noneMatch(TaskSummary::running));
+        settle(
+                "node " + node.hostname() + " could be removed",
+                () -> {
+                    try {
+                        apis.changes(manager()).removeNode(nodeId, true);
+                    } catch (BeltException.NotFound _) {
+                        // an attempt whose answer was lost has done it
+                    }
+                    return true;
+                });
     }
 
     /// Repeats a change of a node's spec if the managers lose their leader meanwhile: the same change twice is one.

@@ -168,7 +168,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
             nodes.changeLabels(next.name(), present -> merged(place, present));
             if (old.manager()) {
                 progress.state(next.name(), "promoting");
-                nodes.setRole(requireMember(apis, next).id(), true);
+                nodes.setRole(requireMember(nodes, next).id(), true);
             }
             progress.done(next.name(), "is a " + old.role());
             progress.state(old.hostname(), "moving its tasks");
@@ -189,7 +189,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     private void finish(Apis apis, NodeChanges nodes, String old, Machine next)
             throws InterruptedException {
         boolean replaces =
-                apis.manager().client().nodes().stream()
+                nodes.list().stream()
                         .filter(node -> node.hostname().equals(next.name()))
                         .anyMatch(node -> old.equals(node.spec().textMap("Labels").get(REPLACES)));
         if (replaces) { // else the old machine may be in another cluster by now
@@ -221,9 +221,9 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
         return all;
     }
 
-    private static NodeSummary requireMember(Apis apis, Machine machine)
+    private static NodeSummary requireMember(NodeChanges nodes, Machine machine)
             throws InterruptedException {
-        return apis.manager().client().nodes().stream()
+        return nodes.list().stream()
                 .filter(node -> node.hostname().equals(machine.name()) && node.ready())
                 .findFirst()
                 .orElseThrow(() ->

@@ -154,7 +154,7 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
 
     /// The state of the managers may have changed since the plan was made.
     private void requireQuorumWithout(Apis apis, String name) throws InterruptedException {
-        var managers = Managers.of(apis.manager().client().nodes());
+        var managers = Managers.of(new NodeChanges(clusterContext, apis).list());
         var loss = managers.lossAfter(Set.of(name));
         if (loss.isPresent()) {
             throw new BeltException.Refused(
