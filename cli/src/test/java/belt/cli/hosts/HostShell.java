@@ -133,7 +133,7 @@ record HostShell(Host host, Path home, ChangeGate gate) {
                                     packages,
                                     kernel.running() < kernel.installed() ? "yes" : "no"));
         }
-        if (script.contains("--force-confold")) {
+        if (script.contains("--with-new-pkgs")) {
             return change(
                     "upgrade all packages",
                     () -> {

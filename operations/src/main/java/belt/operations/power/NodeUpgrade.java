@@ -133,11 +133,10 @@ public record NodeUpgrade(
     private boolean upgradePackages(SshClient ssh, Step step) throws InterruptedException {
         String name = step.machine().name();
         try (SshSession session = ssh.connect(ClusterSsh.target(step.machine()))) {
-            if (scope.engine() && !step.newer().engine().isEmpty()) {
+            if (!step.newer().engine().isEmpty()) {
                 progress.state(name, "upgrading its engine");
                 PackageUpgrades.upgradeEngine(session);
-            } else if (scope.engine()
-                    && step.interrupted()
+            } else if (step.interrupted()
                     && !step.node().engineVersion().isEmpty()) {
                 // the earlier run may have ended between the installation and the restart
                 progress.state(name, "restarting its engine");

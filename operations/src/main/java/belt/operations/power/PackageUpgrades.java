@@ -16,7 +16,7 @@ public final class PackageUpgrades {
 
     /// What a machine lacks.
     ///
-    /// @param engine the newer version of the engine's package; empty if there is none
+    /// @param engine the engine's version afterwards, with its newer parts such as runc; empty if none of them is newer
     /// @param packages the number of packages with a newer version
     /// @param reboot whether the running kernel is older than the installed one, or the system asks for a reboot
     public record Newer(String engine, int packages, boolean reboot) {
@@ -31,17 +31,28 @@ public final class PackageUpgrades {
             for m in apt-get zypper dnf yum apk pacman; do command -v $m >/dev/null && { manager=$m; break; }; done
             [ -n "$manager" ] || { echo "this system has none of apt-get, zypper, dnf, yum, apk and pacman" >&2; exit 1; }
             export ZYPP_LOCK_TIMEOUT=600
-            locked="-o DPkg::Lock::Timeout=600"
-            engine=
-            case $manager in
-                apt-get)
-                    engine=$(dpkg-query -W -f '${Package} ${db:Status-Status}\\n' docker-ce docker.io moby-engine 2>/dev/null |
-                        awk '$2 == "installed" { print $1; exit }') ;;
-                zypper | dnf | yum)
-                    for p in docker-ce moby-engine docker; do rpm -q $p >/dev/null 2>&1 && { engine=$p; break; }; done ;;
-                apk) engine=$(apk info -e docker || true) ;;
-                pacman) engine=$(pacman -Qq docker 2>/dev/null || true) ;;
-            esac
+            get() { apt-get -q -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold "$@"; }
+            finish_interrupted() { dpkg --force-confold --configure -a >/dev/null 2>&1 || :; }
+            installed() { # prints those of the packages that are, each with its version
+                for p; do
+                    case $manager in
+                        apt-get) dpkg-query -W -f '${db:Status-Status} ${Package} ${Version}\\n' $p | sed -n 's/^installed //p' ;;
+                        zypper | dnf | yum) ! rpm -q $p >/dev/null || rpm -q --qf '%{NAME} %{VERSION}-%{RELEASE}\\n' $p ;;
+                        apk) apk info -e -v $p | sed "s/^$p-/$p /" ;;
+                        pacman) pacman -Q $p || : ;;
+                    esac 2>/dev/null
+                done
+            }
+            engine=$(installed docker-ce docker.io moby-engine docker | awk '{ print $1; exit }')
+            parts=
+            [ -z "$engine" ] || parts=$(installed $engine docker-engine docker-cli docker-ce-cli moby-cli \\
+                containerd containerd.io moby-containerd runc moby-runc | awk '{ print $1 }')
+            [ $manager != apt-get ] || parts=$(echo "$parts" | grep -vxF "$(apt-mark showhold)")
+            # Amazon Linux sees only the packages of its image's release, unless its owner has chosen another one
+            release=
+            if [ $manager = dnf ] && [ ! -s /etc/dnf/vars/releasever ]; then
+                case $(installed system-release) in *.amzn20*) release=--releasever=latest ;; esac
+            fi
             needs_reboot() {
                 [ ! -e /run/reboot-required ] || return 0
                 running=$(uname -r)
@@ -65,28 +76,35 @@ public final class PackageUpgrades {
 
     private static final String LOOK =
             """
-            newer=
-            case $manager in
+            unread=
+            refresh() { [ -z "$REFRESH" ] || "$@" >/dev/null || unread=yes; }
+            simulate() { get -s "$@" | sed -n 's/^Inst \\([^ ]*\\) [^(]*(\\([^ ]*\\).*/\\1 \\2/p'; }
+            case $manager in # a line for each package: its name and its newer version
                 apt-get)
-                    [ -z "$REFRESH" ] || apt-get $locked update -q >/dev/null
-                    all=$(apt-get -s -q upgrade --with-new-pkgs | grep '^Inst ' || true)
-                    [ -z "$engine" ] || newer=$(apt-get -s -q --only-upgrade install "$engine" |
-                        sed -n "s/^Inst $engine .*(\\([^ ]*\\).*/\\1/p") ;;
+                    refresh get -o APT::Update::Error-Mode=any update
+                    all=$({ simulate upgrade --with-new-pkgs; simulate --only-upgrade install $parts; } | sort -u) ;;
                 zypper)
-                    [ -z "$REFRESH" ] || zypper -q -n refresh >/dev/null
-                    all=$(zypper -q -n list-updates | grep '^v ' || true)
-                    newer=$(echo "$all" | awk -F' *[|] *' -v p="$engine" 'p != "" && $3 == p { print $5; exit }') ;;
+                    refresh zypper -q -n refresh
+                    all=$(zypper -q -n list-updates | awk -F' *[|] *' '/^v / { print $3, $5 }') ;;
                 dnf | yum)
-                    all=$($manager -q check-update 2>/dev/null | awk 'NF == 3' || true)
-                    newer=$(echo "$all" | awk -v p="$engine" '{ split($1, n, "."); if (p != "" && n[1] == p) { print $2; exit } }') ;;
+                    all=$($manager -q $release check-update) || [ $? = 100 ] || unread=yes
+                    all=$(echo "$all" | awk '/^Obsoleting/ { exit } NF == 3 { sub(/[.][^.]*$/, "", $1); print $1, $2 }') ;;
                 apk)
-                    [ -z "$REFRESH" ] || apk update -q
-                    all=$(apk version -l '<' | tail -n +2)
-                    newer=$(echo "$all" | sed -n 's/^docker-[0-9].*< *\\([^ ]*\\).*/\\1/p') ;;
+                    refresh apk update -q
+                    all=$(apk version -l '<' | awk 'NR > 1 { sub(/-[^-]*-r[0-9]*$/, "", $1); print $1, $3 }') ;;
                 pacman)
-                    [ -z "$REFRESH" ] || pacman -Sy --noconfirm >/dev/null
+                    refresh pacman -Sy --noconfirm
+                    parts= # they are upgraded with all others only
                     all=$(pacman -Qu || true) ;;
             esac
+            [ -z "$unread" ] || [ -n "$all" ] || exit 1 # it is not known to be up to date
+            newer= others=
+            for part in $parts; do
+                version=$(echo "$all" | awk -v p=$part '$1 == p { print $2; exit }')
+                [ -n "$version" ] || continue
+                if [ $part = "$engine" ]; then newer=$version; else others="${others:+$others and }$part $version"; fi
+            done
+            [ -z "$others" ] || newer="${newer:-the same} with $others"
             echo "engine=$newer"
             echo "packages=$(echo "$all" | grep -c .)"
             needs_reboot && echo reboot=yes || echo reboot=no
@@ -96,40 +114,46 @@ public final class PackageUpgrades {
             """
             set -e
             [ -n "$engine" ] || { echo "no package of docker is installed" >&2; exit 1; }
-            before=$(dockerd --version 2>/dev/null || true)
+            before=$(installed $parts)
             case $manager in
-                apt-get) apt-get $locked update -q; apt-get $locked install -y -q --only-upgrade "$engine" ;;
-                zypper) zypper -n update "$engine" ;;
-                dnf | yum) $manager upgrade -y "$engine" ;;
-                apk) apk upgrade -U "$engine" ;;
+                apt-get) finish_interrupted; get update; get install -y --only-upgrade $parts ;;
+                zypper) zypper -n update $parts ;;
+                dnf | yum) $manager $release upgrade -y $parts ;;
+                apk) apk upgrade -U $parts ;;
                 pacman) echo "Arch upgrades all packages together: belt node upgrade --system" >&2; exit 1 ;;
             esac
-            [ "$before" != "$(dockerd --version)" ] || exit 9
+            [ "$before" != "$(installed $parts)" ] || exit 9
             """;
 
     private static final String ALL =
             """
             set -e
             case $manager in
-                apt-get)
-                    apt-get $locked update -q
-                    apt-get $locked -o Dpkg::Options::=--force-confold upgrade -y -q --with-new-pkgs ;;
+                apt-get) finish_interrupted; get update; get upgrade -y --with-new-pkgs ;;
                 zypper) zypper -n update ;;
-                dnf | yum) $manager upgrade -y ;;
+                dnf | yum) $manager $release upgrade -y ;;
                 apk) apk upgrade -U ;;
                 pacman) pacman -Syu --noconfirm ;;
             esac
             """;
 
     private static final String RESTART =
-            "if [ -d /run/systemd/system ]; then systemctl restart docker; else kill \"$(cat /run/docker.pid)\"; fi";
+            """
+            if [ -d /run/systemd/system ]; then
+                systemctl try-restart containerd 2>/dev/null # some engines start their own
+                systemctl restart docker
+            elif /etc/belt/supervise status dockerd >/dev/null 2>&1; then
+                /etc/belt/supervise restart dockerd
+            else
+                kill "$(cat /run/docker.pid)"
+            fi
+            """;
 
     private PackageUpgrades() {}
 
     /// Asks a machine. Its package lists are updated first if `refresh` says so, which changes nothing else.
     public static Newer newer(SshSession session, boolean refresh) throws InterruptedException {
-        String given = "REFRESH=" + (refresh ? "yes" : "") + "\n";
-        ExecResult result = run(session, given + SYSTEM + LOOK);
+        ExecResult result = run(session, lookScript(refresh));
         requireOk(session, result, "its package source could not be read");
         var values = new HashMap<String, String>();
         result.stdout()
@@ -143,7 +167,11 @@ public final class PackageUpgrades {
                 "yes".equals(values.get("reboot")));
     }
 
-    /// Upgrades the engine's package, and restarts the engine if there was a newer one.
+    static String lookScript(boolean refresh) {
+        return "REFRESH=" + (refresh ? "yes" : "") + "\n" + SYSTEM + LOOK;
+    }
+
+    /// Upgrades the engine's packages, containerd and runc among them, and restarts the engine if there was a newer one.
     ///
     /// @return whether there was
     public static boolean upgradeEngine(SshSession session) throws InterruptedException {
