@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +67,20 @@ class LauncherTest {
         write(BUNDLE + "stamp", "");
         age(clone.resolve(BUNDLE + "stamp"), 200);
         assertThat(start()).isEqualTo(failedBuild());
+    }
+
+    @Test
+    void refusesToBuildOnAMac() throws Exception {
+        copy("dev/require-system");
+        write("bin/uname", "#!/bin/sh\necho Darwin\n");
+        assertThat(clone.resolve("bin/uname").toFile().setExecutable(true)).isTrue();
+        Operator.Result result =
+                new Operator(clone, folder)
+                        .with(Map.of("PATH", clone + "/bin"))
+                        .run(List.of(Operator.CLONE + "/dev/build", clone.toString()));
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.err()).startsWith("belt: it cannot be built on macOS");
+        assertThat(result.err().lines()).hasSize(2);
     }
 
     @Test
