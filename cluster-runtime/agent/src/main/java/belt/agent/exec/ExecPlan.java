@@ -117,6 +117,8 @@ final class ExecPlan {
     String runScript(Path folder, List<Path> groups, @Nullable NetNamespace network) {
         var text = new StringBuilder("PATH=").append(PATH).append('\n');
         text.append("cd /\n");
+        // beltd is shielded from the OOM killer, which its children inherit
+        text.append("echo 0 2>/dev/null > /proc/$$/oom_score_adj\n");
         for (Path group : groups) {
             text.append("echo $$ > ")
                     .append(ShellWords.quote(group.resolve("cgroup.procs").toString()))
