@@ -178,6 +178,32 @@ class Ec2CommandsTest {
         }
     }
 
+    @Test
+    void aSizeThatNoBundleFitsIsRefusedInThePlan() throws IOException {
+        Files.writeString(
+                Files.createDirectory(folder.resolve("bundle"))
+                        .resolve("beltd-0.2.0-linux-amd64.tar.gz"),
+                "never sent");
+        run.belt(0, "cluster", "new", "--driver", "aws", "demo");
+        run.belt(0, "use", "demo");
+        run.belt(0, "create", "t4g.micro", "web1", "--bare", "--plan");
+        Path file =
+                Files.writeString(
+                        folder.resolve("belt.yaml"),
+                        "{cluster: demo, provider: aws, machines: [{name: m, role: manager, size: t4g.micro}]}");
+        for (String line :
+                List.of(
+                        "create t4g.micro web1 --plan",
+                        "create t4g.micro web1 --budget 90",
+                        "up -y --accept-risk cost " + file)) {
+            run.belt(5, line.split(" "));
+            assertThat(run.err)
+                    .contains(
+                            "size t4g.micro is aarch64, and there is a node bundle for x86_64 only");
+        }
+        assertThat(ec2.liveInstances("us-east-1")).isEmpty();
+    }
+
     private void makesWeb1() {
         run.belt(0, "cluster", "new", "--driver", "aws", "demo");
         run.belt(0, "use", "demo");

@@ -22,6 +22,18 @@ public enum ProvisionProblem implements ProblemCode {
     ENGINE_CONFIG_UNREADABLE(
             "provision.engine-config-unreadable",
             "Repair /etc/docker/daemon.json on the machine, or remove it"),
+    ENGINE_IN_SWARM(
+            "provision.engine-in-swarm",
+            "Move its services away, let the engine leave its swarm, then run the command again"),
+    ENGINE_IS_SNAP(
+            "provision.engine-is-snap",
+            "Save its volumes, remove the snap, then run the command again"),
+    ENGINE_OPTION(
+            "provision.engine-option",
+            "Leave that option out, or change it where the server has it already"),
+    GLIBC_TOO_OLD(
+            "provision.glibc-too-old",
+            "Choose a newer system, or build belt again with JAVA_HOME set to Temurin's JDK"),
     USER_DATA(
             "provision.user-data-unusable",
             "Change that line of the user data, or leave --join or --user-data out"),
@@ -30,7 +42,7 @@ public enum ProvisionProblem implements ProblemCode {
             "Give the server a cluster-address that is one of its interfaces or their addresses"),
     NO_BUNDLE(
             "provision.no-bundle",
-            "Build it with ./belt version on a host of the machine's architecture, then run belt resume"),
+            "Build it with ./belt version on a host of the machine's architecture, then run the command again"),
     BUNDLE_DAMAGED(
             "provision.bundle-damaged", "Copy or build the node bundle again, with its .sha256"),
     SERVICE_DID_NOT_START(

@@ -2,11 +2,15 @@ package belt.operations.node;
 
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
+import belt.operations.cluster.MachineLabels;
 import belt.operations.cluster.OperateProblem;
 import belt.operations.invocation.Environment;
 import belt.operations.invocation.Invocation;
+import belt.provider.CreatePlan;
 import belt.provision.NodeSpec;
+import belt.provision.ProvisionProblem;
 import belt.provision.step.NodeBundle;
+import belt.provision.system.Glibc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +60,7 @@ public final class NodeBundles implements NodeSpec.BundleSource {
         return changed;
     }
 
-    /// Refuses to make machines that could not become nodes. Their architecture is known only later.
+    /// Refuses to make machines that could not become nodes. See also {@link #requireFit}.
     ///
     /// @throws BeltException.NotFound if there is no bundle at all
     public static void requireAny(Environment environment) {
@@ -82,6 +86,40 @@ public final class NodeBundles implements NodeSpec.BundleSource {
                                     + "; others are searched for in "
                                     + bundles.folders.getLast());
         }
+    }
+
+    /// Refuses a plan whose machines could run none of the bundles that there are, as far as their provider tells.
+    public void requireFit(CreatePlan plan) {
+        boolean nodes =
+                plan.batches().stream()
+                        .anyMatch(batch -> !batch.spec().labels().containsKey(MachineLabels.BARE));
+        List<String> there =
+                folders.stream()
+                        .flatMap(folder -> archives(folder).stream())
+                        .filter(this::isWanted)
+                        .map(Archive::arch)
+                        .distinct()
+                        .toList();
+        if (!nodes || there.isEmpty() || plan.platform().isEmpty()) {
+            return;
+        }
+        CreatePlan.Platform platform = plan.platform().get();
+        String arch = ARCHITECTURES.getOrDefault(platform.architecture(), platform.architecture());
+        Optional<Archive> archive = newest(arch);
+        if (archive.isEmpty()) {
+            String size = plan.batches().getFirst().spec().size();
+            throw new BeltException.NotFound(
+                            ProvisionProblem.NO_BUNDLE,
+                            "size %s is %s, and there is a node bundle for %s only"
+                                    .formatted(size, arch, String.join(", ", there)))
+                    .withDetail(
+                            "no machine was made; choose another size, or put such a bundle into "
+                                    + folders.getLast());
+        }
+        Glibc.require(
+                "image " + platform.image(),
+                Glibc.ofImage(platform.image()),
+                Glibc.neededBy(archive.get().file()));
     }
 
     private boolean isWanted(Archive archive) {
@@ -118,19 +156,20 @@ public final class NodeBundles implements NodeSpec.BundleSource {
 
     @Override
     public synchronized Optional<NodeBundle> find(String arch) {
-        return known.computeIfAbsent(arch, this::look);
+        return known.computeIfAbsent(
+                arch,
+                _ -> newest(arch).map(each -> NodeBundle.open(each.file(), each.version(), arch)));
     }
 
     /// The newest in the first folder that has any.
-    private Optional<NodeBundle> look(String arch) {
+    private Optional<Archive> newest(String arch) {
         for (Path folder : folders) {
             Optional<Archive> newest =
                     archives(folder).stream()
                             .filter(archive -> archive.arch().equals(arch) && isWanted(archive))
                             .max(Comparator.comparing(Archive::version, NaturalOrder.INSTANCE));
             if (newest.isPresent()) {
-                Archive archive = newest.get();
-                return Optional.of(NodeBundle.open(archive.file(), archive.version(), arch));
+                return newest;
             }
         }
         return Optional.empty();

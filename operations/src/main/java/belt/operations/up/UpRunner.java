@@ -10,6 +10,7 @@ import belt.operations.firewall.SiteRules;
 import belt.operations.machine.Cost;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.node.NodeBundles;
 import belt.operations.node.NodeProvisioning;
 import belt.operations.power.NodeCleanup;
 import belt.operations.power.RollingNodeUpdate;
@@ -162,6 +163,7 @@ public final class UpRunner {
                 var plan =
                         new MachineOperations(clusterContext, progress)
                                 .plan(group.provider(), spec(group, names));
+                NodeBundles.of(clusterContext.invocation().environment()).requireFit(plan);
                 sum = sum.plus(Cost.of(plan));
                 notes.addAll(plan.notes());
             }

@@ -7,12 +7,17 @@ import belt.core.BeltException;
 import belt.core.Sha256;
 import belt.operations.compose.SilentEnvironment;
 import belt.operations.invocation.Environment;
+import belt.provider.Batch;
+import belt.provider.CreatePlan;
+import belt.provider.MachineSpec;
 import belt.provision.step.NodeBundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,5 +76,35 @@ class NodeBundlesTest {
                         assertThat(((BeltException) problem).detail())
                                 .asString()
                                 .contains("0.8.0-rc1, 0.9.0, 0.10.0, 0.11.0"));
+    }
+
+    @Test
+    void refusesAnImageWhoseGlibcIsOlderThanTheBundleNeeds() throws Exception {
+        Files.writeString(folder.resolve("GLIBC"), "2.38\n");
+        var tar =
+                new ProcessBuilder(
+                        "tar",
+                        "--format=gnu",
+                        "-czf",
+                        "home/bundle/beltd-1.0-linux-amd64.tar.gz",
+                        "GLIBC");
+        assertThat(tar.directory(folder.toFile()).start().waitFor()).isZero();
+        requireFit("ubuntu-24-04-x64");
+        requireFit("ami-1234");
+        assertThatThrownBy(() -> requireFit("debian-12-x64"))
+                .hasMessage(
+                        "image debian-12-x64 has glibc 2.36, the node bundle's Java needs 2.38");
+    }
+
+    private void requireFit(String image) {
+        List<Batch> batches = List.of(Batch.of(List.of("n"), MachineSpec.of("1gb", ""), null));
+        NodeBundles.of(environment)
+                .requireFit(
+                        new CreatePlan(
+                                batches,
+                                Set.of(),
+                                1,
+                                List.of(),
+                                Optional.of(new CreatePlan.Platform("x86_64", image))));
     }
 }

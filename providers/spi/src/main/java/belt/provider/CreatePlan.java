@@ -11,13 +11,26 @@ import java.util.function.UnaryOperator;
 /// @param existing names that already exist at the provider, in this cluster: they are not requested again
 /// @param together the maximum of concurrent batches
 /// @param notes lines for the operator, for example that an image is being retired
+/// @param platform of the new machines; empty if the provider does not know it
 public record CreatePlan(
-        List<Batch> batches, Set<String> existing, int together, List<String> notes) {
+        List<Batch> batches,
+        Set<String> existing,
+        int together,
+        List<String> notes,
+        Optional<Platform> platform) {
+    /// @param architecture `x86_64` or `arm64`
+    /// @param image its name, such as `debian-12`, or its id
+    public record Platform(String architecture, String image) {}
+
     public CreatePlan {
         batches = List.copyOf(batches);
         existing = Set.copyOf(existing);
         together = Math.max(1, together);
         notes = List.copyOf(notes);
+    }
+
+    public CreatePlan(List<Batch> batches, Set<String> existing, int together, List<String> notes) {
+        this(batches, existing, together, notes, Optional.empty());
     }
 
     /// A plan without notes.
@@ -27,7 +40,8 @@ public record CreatePlan(
 
     /// The same plan with every batch changed.
     public CreatePlan map(UnaryOperator<Batch> change) {
-        return new CreatePlan(batches.stream().map(change).toList(), existing, together, notes);
+        return new CreatePlan(
+                batches.stream().map(change).toList(), existing, together, notes, platform);
     }
 
     /// The total price of its new machines; empty if any price is unknown.

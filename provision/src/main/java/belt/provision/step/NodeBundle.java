@@ -3,6 +3,7 @@ package belt.provision.step;
 import belt.core.BeltException;
 import belt.core.Sha256;
 import belt.provision.ProvisionProblem;
+import belt.provision.system.Glibc;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,12 +15,17 @@ import java.nio.file.Path;
 /// @param sha256 its checksum in hex
 /// @param version the folder's name under `/opt/belt`
 /// @param arch its architecture, as `uname -m` reports it
-public record NodeBundle(Path archive, String sha256, String version, String arch) {
+/// @param glibc the version that it needs; empty if it does not say
+public record NodeBundle(Path archive, String sha256, String version, String arch, String glibc) {
     public NodeBundle {
         if (!version.matches("[A-Za-z0-9][A-Za-z0-9._+-]*") || version.equals("current")) {
             throw new BeltException.InvalidInput(
                     ProvisionProblem.BUNDLE_DAMAGED, "bundle version '" + version + "'");
         }
+    }
+
+    public NodeBundle(Path archive, String sha256, String version, String arch) {
+        this(archive, sha256, version, arch, "");
     }
 
     /// Reads the checksum from the file beside the archive (`<archive>.sha256`, as `sha256sum` writes it) and checks the
@@ -47,7 +53,7 @@ public record NodeBundle(Path archive, String sha256, String version, String arc
                                 + " says "
                                 + said);
             }
-            return new NodeBundle(archive, is, version, arch);
+            return new NodeBundle(archive, is, version, arch, Glibc.neededBy(archive));
         } catch (IOException e) {
             throw new BeltException.InvalidInput(
                     ProvisionProblem.BUNDLE_DAMAGED, "cannot read " + archive + ": " + e, e);

@@ -120,6 +120,7 @@ final class Create implements Command {
                     clusterContext.open(type.name(), machineOrder.options())) {
                 CreatePlan plan = provider.plan(machineOrder.request());
                 PlanInputs.add(clusterContext.options(type.name()));
+                NodeBundles.of(call.io().environment()).requireFit(plan);
                 print(call, type, plan);
                 sayOtherSizes(call, provider, machineOrder, plan);
             }
@@ -251,6 +252,7 @@ final class Create implements Command {
                 creations.amend(machineOrder, provider, earlier);
                 CreatePlan plan = creations.plan(machineOrder, provider);
                 requireRoom(account, plan, type);
+                NodeBundles.of(call.io().environment()).requireFit(plan);
                 plan.notes().forEach(call.out()::say);
                 sayOtherSizes(call, provider, machineOrder, plan);
                 if (plan.count() > 0) {

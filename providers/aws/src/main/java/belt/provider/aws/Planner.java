@@ -50,7 +50,8 @@ final class Planner {
     }
 
     /// The specs of a region's batches, place by place.
-    private record Site(List<MachineSpec> specs, @Nullable Price price) {}
+    private record Site(
+            List<MachineSpec> specs, @Nullable Price price, CreatePlan.Platform platform) {}
 
     CreatePlan plan(CreateRequest request, Set<String> existing) throws InterruptedException {
         MachineSpec spec = withUserData(request.spec());
@@ -76,7 +77,12 @@ final class Planner {
                 batches.addAll(batches(share.getValue(), site));
             }
         }
-        return new CreatePlan(batches, present, TOGETHER, notes(sites));
+        return new CreatePlan(
+                batches,
+                present,
+                TOGETHER,
+                notes(sites),
+                sites.values().stream().map(Site::platform).findAny());
     }
 
     /// Adds the file of docker-machine's flag if no user data is given.
@@ -195,7 +201,10 @@ final class Planner {
                 settings.spot()
                         ? Prices.spot(region, type.name())
                         : settings.prices().onDemand(region.name(), type.name());
-        return new Site(specs, price.orElse(null));
+        return new Site(
+                specs,
+                price.orElse(null),
+                new CreatePlan.Platform(type.architecture(), image.name()));
     }
 
     /// Checks by a dry run whether EC2 would accept the call: permissions and parameters are checked before anything is

@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Turns a request into calls: ten names each, every word resolved.
@@ -73,7 +74,11 @@ final class Planner {
             }
         }
         return new CreatePlan(
-                batches, existing, Math.min(TOGETHER, context.parallel()), notes(size));
+                batches,
+                existing,
+                Math.min(TOGETHER, context.parallel()),
+                notes(size),
+                Optional.of(new CreatePlan.Platform("x86_64", spec.image())));
     }
 
     private List<String> notes(SizeOffer size) {
