@@ -1,11 +1,13 @@
 package belt.provision;
 
 import belt.core.BeltException;
+import belt.core.json.Json;
 import belt.provision.facts.HostFacts;
 import belt.provision.step.Step;
 import belt.provision.step.Step.Action;
 import belt.provision.system.Distribution;
 import belt.provision.system.PackageManager;
+import belt.provision.system.Proxy;
 import belt.provision.system.SystemRelease;
 import belt.templates.NodeFile;
 import belt.templates.NodeFileRenderer;
@@ -15,19 +17,22 @@ import java.util.Optional;
 
 /// The engine's part of a node's plan.
 final class EnginePlanner {
-    private static final String UNIT = "docker";
+
     private static final String DAEMON = "dockerd";
+    private static final String CLIENT = "docker-cli";
 
     /// For a machine whose configuration does not set the engine's sockets.
     static final NodeFile.SuperviseScript.Service SERVICE =
-            service(" -H unix://" + NodePaths.DOCKER_SOCKET);
+            service(DAEMON + " -H unix://" + NodePaths.DOCKER_SOCKET);
 
     private final HostFacts facts;
     private final NodeSpec spec;
     private final Optional<SystemRelease> system;
     private final boolean systemd;
     private final NodeDaemon daemon;
-    private boolean configChanged;
+    private Optional<String> nextConfig = Optional.empty();
+    private boolean needsRestart;
+    private boolean hasProxy;
     private boolean saysHosts;
 
     /// @param system whose packages the machine uses; empty if belt does not know it
@@ -43,7 +48,7 @@ final class EnginePlanner {
     boolean wanted() {
         return switch (spec.software().engine()) {
             case NodeSpec.EngineSpec.None() -> false;
-            case NodeSpec.EngineSpec.FromDistribution() -> true;
+            case NodeSpec.EngineSpec.FromDistribution _ -> true;
             case NodeSpec.EngineSpec.FromPackages _ -> true;
         };
     }
@@ -60,27 +65,46 @@ final class EnginePlanner {
         void make(String path, int mode);
     }
 
-    /// The configuration is written first: a package that starts the engine then starts it with belt's.
+    /// Installs what is missing. No package starts the engine: its first start is with belt's configuration.
     void prepare(
             FileWriter files,
             FolderMaker folders,
             List<Step> steps,
             List<String> notes,
+            List<String> warnings,
             NodeFileRenderer renderer) {
         if (!wanted()) {
             return;
         }
         EngineSettings settings = EngineSettings.of(facts, spec);
         notes.addAll(settings.notes());
-        configChanged = settings.changed();
         saysHosts = settings.hasHosts();
-        if (configChanged) {
-            folders.make(NodePaths.ENGINE_DIR, 0755);
-            var file = new NodeFile.EngineConfig(settings.entries());
-            files.write(NodePaths.ENGINE_CONFIG, renderer.render(file), 0644);
+        options(files, folders, steps, renderer);
+        if (has(HostFacts.EngineTrait.OTHER_CONFIG)) {
+            warnings.add(
+                    "its engine has a --config-file, which belt leaves alone: set live-restore and your options there");
+        } else if (settings.changed()
+                || needsRestart
+                || facts.files().containsKey(NodePaths.ENGINE_CONFIG_NEXT)) {
+            if (!facts.files().containsKey(NodePaths.ENGINE_DIR)) {
+                folders.make(NodePaths.ENGINE_DIR, 0755);
+            }
+            nextConfig =
+                    Optional.of(renderer.render(new NodeFile.EngineConfig(settings.entries())));
+        }
+        if (needsRestart && !systemd && !ours()) {
+            needsRestart = false;
+            warnings.add(
+                    "belt does not run its engine: restart it yourself"
+                            + (hasProxy ? ", with the variables of " + Proxy.FILE : ""));
         }
         if (!facts.engine().installed()) {
             install(files, steps, renderer);
+        } else if (has(HostFacts.EngineTrait.NO_CLIENT)
+                && system.filter(release -> release.engine().contains(CLIENT)).isPresent()) {
+            steps.add(
+                    new Step.InstallPackages(
+                            facts.system().packageManager(), List.of(CLIENT), false));
         }
         if (!systemd
                 && !facts.engine().running()
@@ -91,13 +115,45 @@ final class EnginePlanner {
         }
     }
 
+    private boolean has(HostFacts.EngineTrait trait) {
+        return facts.engine().traits().contains(trait);
+    }
+
+    /// The operator's options go to the machine first, where a later run finds them. The proxy is given as variables,
+    /// since engines before version 23 have no setting for it.
+    private void options(
+            FileWriter files, FolderMaker folders, List<Step> steps, NodeFileRenderer renderer) {
+        EngineOptions options = spec.software().engine().options();
+        boolean given = !options.equals(EngineOptions.NONE);
+        if (given) {
+            files.write(NodePaths.ENGINE_OPTIONS, Json.compact(options.settings()), 0600);
+        }
+        needsRestart = given || facts.files().containsKey(NodePaths.ENGINE_OPTIONS);
+        hasProxy = facts.files().containsKey(Proxy.FILE);
+        Proxy proxy =
+                options.proxy().isSet() || hasProxy || facts.engine().installed()
+                        ? options.proxy()
+                        : Proxy.parse(facts.content(Proxy.SYSTEM_FILE).orElse(""));
+        if (proxy.isSet()) {
+            steps.add(new Step.WriteSecret(Proxy.FILE, proxy.text(), 0600));
+            hasProxy = true;
+        }
+        if (hasProxy && systemd) {
+            folders.make(NodePaths.ENGINE_UNIT_DIR, 0755);
+            files.write(
+                    NodePaths.ENGINE_UNIT_PROXY,
+                    renderer.render(new NodeFile.EngineProxy(Proxy.FILE)),
+                    0644);
+        }
+    }
+
     private static final String MOUNT_GROUPS =
             "mkdir -p /sys/fs/cgroup && mount -t cgroup2 cgroup2 /sys/fs/cgroup";
 
     private void install(FileWriter files, List<Step> steps, NodeFileRenderer renderer) {
         String manager = facts.system().packageManager();
         if (spec.software().engine() instanceof NodeSpec.EngineSpec.FromPackages(var names)) {
-            steps.add(new Step.InstallPackages(manager, names, !systemd));
+            steps.add(new Step.InstallPackages(manager, names, true));
             return;
         }
         SystemRelease release = system.orElseThrow(this::unknownSystem);
@@ -111,7 +167,7 @@ final class EnginePlanner {
                     .map(folder -> renderer.render(new NodeFile.DockerSource(folder)))
                     .ifPresent(text -> files.write(NodePaths.DOCKER_SOURCE, text, 0644));
         }
-        steps.add(new Step.InstallPackages(manager, release.engine(), !systemd));
+        steps.add(new Step.InstallPackages(manager, release.engine(), true));
     }
 
     private BeltException unknownSystem() {
@@ -150,11 +206,17 @@ final class EnginePlanner {
         if (!ours()) {
             return Optional.empty();
         }
-        return Optional.of(saysHosts ? service("") : SERVICE);
+        String command = saysHosts ? DAEMON : SERVICE.command();
+        return Optional.of(
+                service(
+                        hasProxy
+                                ? "sh -ac '[ ! -e %1$s ] || . %1$s; exec %2$s'"
+                                        .formatted(Proxy.FILE, command)
+                                : command));
     }
 
-    private static NodeFile.SuperviseScript.Service service(String listen) {
-        return new NodeFile.SuperviseScript.Service(DAEMON, DAEMON + listen, List.of(0), 30);
+    private static NodeFile.SuperviseScript.Service service(String command) {
+        return new NodeFile.SuperviseScript.Service(DAEMON, command, List.of(0), 30);
     }
 
     private boolean ours() {
@@ -162,31 +224,34 @@ final class EnginePlanner {
         return wanted() && !systemd && !foreign;
     }
 
-    /// Starts daemons that do not run. A running engine reloads its configuration instead of restarting: if
-    /// live-restore was off until now, a restart would end every container.
+    /// Starts the engine if it does not run. A running one reloads its configuration, which is enough for belt's settings.
     void start(List<Step> steps) {
         if (!wanted()) {
             return;
         }
+        nextConfig.ifPresent(text -> {
+            steps.add(new Step.WriteFile(NodePaths.ENGINE_CONFIG_NEXT, text, 0600));
+            steps.add(useConfig());
+        });
         boolean runs = facts.engine().running();
         boolean enabled = !systemd || facts.engine().unitEnabled();
         if (!runs || !enabled) {
             steps.add(daemon.run(Action.START));
             steps.add(daemon.awaitAnswer());
-        } else if (configChanged) {
-            steps.add(reload());
         }
     }
 
-    private Step reload() {
-        if (systemd) {
-            return new Step.Service(UNIT, Action.RELOAD, false);
-        }
-        return ours()
-                ? new Step.Supervise(DAEMON, Action.RELOAD)
-                : new Step.Exec(
-                        "let the engine read its configuration again",
-                        "kill -HUP \"$(cat /run/docker.pid)\"",
-                        Duration.ofSeconds(20));
+    private Step useConfig() {
+        String runner = ours() ? "supervisor" : "other";
+        boolean restart = needsRestart || !facts.engine().installed();
+        return ScriptStep.of(
+                (restart && facts.engine().running()
+                                ? "restart the engine with"
+                                : "let the engine check and use")
+                        + " a new "
+                        + NodePaths.ENGINE_CONFIG,
+                "use-engine-config.sh",
+                systemd ? "systemd" : runner,
+                restart ? "restart" : "reload");
     }
 }

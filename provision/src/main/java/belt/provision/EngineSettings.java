@@ -9,11 +9,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Belt's settings for `/etc/docker/daemon.json`, merged into the existing file: keys that are already set stay
-/// unchanged; only belt's own labels replace labels of the same name.
+/// unchanged; only belt's own labels replace labels of the same name. What the engine gets as a flag is left out: it does
+/// not start with a setting in both places.
 ///
 /// @param entries the whole file: key → value as JSON text
 /// @param changed whether the file has to be written
@@ -21,20 +24,43 @@ import org.jspecify.annotations.Nullable;
 /// @param notes notes for the operator
 record EngineSettings(
         Map<String, String> entries, boolean changed, boolean hasHosts, List<String> notes) {
+    /// The flags for belt's keys.
+    private static final Map<String, String> FLAGS =
+            Map.of(
+                    "live-restore",
+                    "live-restore",
+                    "log-driver",
+                    "log-driver",
+                    "log-opts",
+                    "log-opt",
+                    "labels",
+                    "label");
+
     static EngineSettings of(HostFacts facts, NodeSpec spec) {
         Optional<String> existing = facts.content(NodePaths.ENGINE_CONFIG);
         Map<String, @Nullable Object> before = parse(spec.name(), existing.orElse("{}"));
-        Map<String, @Nullable Object> after = merged(before, spec.labels());
-        Map<String, String> entries = new LinkedHashMap<>();
-        after.forEach((key, value) -> entries.put(key, Json.spaced(value)));
+        Map<String, @Nullable Object> after =
+                merged(withOptions(before, facts, spec), spec.labels());
+        Set<String> flags = facts.engine().flags();
+        // also what an earlier version wrote; belt's limits are those of its own log driver
+        merged(Map.of(), spec.labels())
+                .forEach((key, ours) -> {
+                    boolean otherDriver =
+                            key.equals("log-opts")
+                                    && flags.contains("log-driver")
+                                    && !before.containsKey(key);
+                    if (otherDriver || flags.contains(FLAGS.get(key))) {
+                        after.remove(key, ours);
+                    }
+                });
         List<String> notes =
-                Boolean.TRUE.equals(after.get("live-restore"))
+                flags.contains("live-restore") || Boolean.TRUE.equals(after.get("live-restore"))
                         ? List.of()
                         : List.of(
                                 NodePaths.ENGINE_CONFIG
                                         + " turns live-restore off: containers end when the engine is restarted");
         return new EngineSettings(
-                entries,
+                entries(after),
                 existing.isEmpty() || !after.equals(before),
                 after.containsKey("hosts"),
                 notes);
@@ -42,9 +68,74 @@ record EngineSettings(
 
     /// The whole file for a machine without one: key → value as JSON text.
     static Map<String, String> fresh(List<String> labels) {
+        return entries(merged(Map.of(), labels));
+    }
+
+    static Map<String, String> entries(Map<String, @Nullable Object> settings) {
         var entries = new LinkedHashMap<String, String>();
-        merged(Map.of(), labels).forEach((key, value) -> entries.put(key, Json.spaced(value)));
+        settings.forEach((key, value) -> entries.put(key, Json.spaced(value)));
         return entries;
+    }
+
+    /// Adds the operator's settings: those of this run, or of one that was interrupted.
+    private static Map<String, @Nullable Object> withOptions(
+            Map<String, @Nullable Object> before, HostFacts facts, NodeSpec spec) {
+        Map<String, @Nullable Object> options =
+                new LinkedHashMap<>(
+                        parse(spec.name(), facts.content(NodePaths.ENGINE_OPTIONS).orElse("")));
+        spec.software()
+                .engine()
+                .options()
+                .settings()
+                .forEach((key, value) -> {
+                    if (before.containsKey(key)
+                            && !Json.compact(before.get(key)).equals(Json.compact(value))) {
+                        throw new BeltException.Conflict(
+                                        ProvisionProblem.ENGINE_OPTION,
+                                        "%s: %s has another value for %s already"
+                                                .formatted(
+                                                        spec.name(), NodePaths.ENGINE_CONFIG, key))
+                                .withDetail(
+                                        "nothing was changed on it; put your options into that file, then go on")
+                                .withRemedy("belt machine provision " + spec.name());
+                    }
+                    options.put(key, value);
+                });
+        options.keySet().removeAll(before.keySet());
+        Map<String, @Nullable Object> all = new LinkedHashMap<>(before);
+        all.putAll(options);
+        return all;
+    }
+
+    /// A file without belt's settings. What others have set or changed since stays.
+    ///
+    /// @param found the file before belt changed it
+    /// @param ours belt's labels
+    static Map<String, @Nullable Object> withdrawn(
+            Map<String, @Nullable Object> now,
+            Map<String, @Nullable Object> found,
+            List<String> ours) {
+        Map<String, @Nullable Object> after = new LinkedHashMap<>(now);
+        if (now.get("labels") instanceof List<?> labels) {
+            after.put(
+                    "labels",
+                    labels.stream()
+                            .map(String::valueOf)
+                            .filter(label -> !ours.contains(label))
+                            .toList());
+        }
+        merged(found, ours)
+                .forEach((key, written) -> {
+                    if (!Objects.equals(now.get(key), written)) {
+                        return;
+                    }
+                    if (found.containsKey(key)) {
+                        after.put(key, found.get(key));
+                    } else {
+                        after.remove(key);
+                    }
+                });
+        return after;
     }
 
     private static Map<String, @Nullable Object> merged(
@@ -67,7 +158,7 @@ record EngineSettings(
         return after;
     }
 
-    private static Map<String, @Nullable Object> parse(String node, String text) {
+    static Map<String, @Nullable Object> parse(String node, String text) {
         String object = text.isBlank() ? "{}" : text;
         try {
             var reader = JsonReader.exact(object.getBytes(StandardCharsets.UTF_8));

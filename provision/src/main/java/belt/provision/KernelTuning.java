@@ -25,7 +25,11 @@ public final class KernelTuning {
     /// The facts that the plans need.
     public static FactsReader.Request request() {
         return new FactsReader.Request(
-                List.of(NodePaths.CONFIG_DIR, NodePaths.SYSCTL_DIR, NodePaths.SYSCTL_OFF),
+                List.of(
+                        NodePaths.CONFIG_DIR,
+                        NodePaths.SYSCTL_DIR,
+                        NodePaths.SYSCTL_OFF,
+                        NodePaths.MODULES),
                 List.of(NodePaths.SYSCTL, NodePaths.SYSCTL_REFUSED, NodePaths.SYSCTL_BEFORE),
                 SysctlProfile.keys(),
                 List.of());
@@ -55,6 +59,7 @@ public final class KernelTuning {
         String text =
                 renderer.render(
                         new NodeFile.SysctlDropIn(profile.on(facts).describe(), fit.dropIn()));
+        KernelModules.load(facts).ifPresent(steps::add);
         // first: it looks up in the old drop-in what belt found once
         if (!fit.toApply().isEmpty()) {
             steps.add(new Step.Sysctl(fit.toApply()));
@@ -100,7 +105,11 @@ public final class KernelTuning {
     /// Plans the way back to the original values, which provisioning then leaves alone. Empty if belt never tuned the machine.
     public static Plan revert(String node, HostFacts facts) {
         List<String> files =
-                Stream.of(NodePaths.SYSCTL, NodePaths.SYSCTL_REFUSED, NodePaths.SYSCTL_BEFORE)
+                Stream.of(
+                                NodePaths.SYSCTL,
+                                NodePaths.MODULES,
+                                NodePaths.SYSCTL_REFUSED,
+                                NodePaths.SYSCTL_BEFORE)
                         .filter(facts.files()::containsKey)
                         .toList();
         return new Plan(

@@ -33,6 +33,26 @@ public final class NodePaths {
     public static final String ENGINE_DIR = "/etc/docker";
     public static final String ENGINE_CONFIG = "/etc/docker/daemon.json";
 
+    /// The engine's next configuration, until the engine has accepted or refused it.
+    public static final String ENGINE_CONFIG_NEXT = "/etc/belt/daemon.json.next";
+
+    /// The operator's settings of the engine, for as long.
+    static final String ENGINE_OPTIONS = "/etc/belt/daemon.json.options";
+
+    static final String ENGINE_UNIT_DIR = "/etc/systemd/system/docker.service.d";
+    static final String ENGINE_UNIT_PROXY = ENGINE_UNIT_DIR + "/belt-proxy.conf";
+
+    /// What belt has changed of the machine, as it was before.
+    public static final String FOUND = "/etc/belt/found";
+
+    static final String FOUND_ENGINE_CONFIG = FOUND + "/daemon.json";
+
+    /// Kernel modules that are loaded at boot, before the kernel values are set.
+    static final String MODULES = "/etc/modules-load.d/belt.conf";
+
+    static final String NEEDRESTART_DIR = "/etc/needrestart/conf.d";
+    static final String NEEDRESTART = NEEDRESTART_DIR + "/belt.conf";
+
     /// Without it a node has none of the cluster's networks.
     static final String NFT = "/usr/sbin/nft";
 

@@ -14,12 +14,14 @@ import java.util.Optional;
 /// @param promises conditions that must hold before the node is ready
 /// @param rollback the way back if another version of beltd does not start; empty if the version stays
 /// @param addresses those that it writes into `beltd.yaml`
+/// @param warnings what the operator has to do
 record NodePlan(
         Plan plan,
         Map<NodeStage, Integer> reached,
         List<Promise> promises,
         Optional<Rollback> rollback,
-        NodeAddresses addresses) {
+        NodeAddresses addresses,
+        List<String> warnings) {
     /// @param version the one that ran before
     /// @param steps start it again; the last one waits for it
     record Rollback(String version, List<Step> steps) {}
@@ -31,6 +33,7 @@ record NodePlan(
     NodePlan {
         reached = new EnumMap<>(reached);
         promises = List.copyOf(promises);
+        warnings = List.copyOf(warnings);
     }
 
     /// The stages reached after this many steps, in order.

@@ -9,7 +9,9 @@ import belt.provision.step.NodeBundle;
 import belt.provision.step.Plan;
 import belt.provision.step.Step;
 import belt.provision.step.Step.Action;
+import belt.provision.system.Glibc;
 import belt.provision.system.PackageManager;
+import belt.provision.system.Proxy;
 import belt.provision.system.SystemRelease;
 import belt.templates.NodeFile;
 import belt.templates.NodeFileRenderer;
@@ -45,6 +47,14 @@ final class NodePlanner {
                                     NodePaths.DOCKER_SOURCE,
                                     NodePaths.MUSL_JAVA,
                                     NodePaths.NFT,
+                                    NodePaths.FOUND,
+                                    NodePaths.MODULES,
+                                    NodePaths.NEEDRESTART_DIR,
+                                    NodePaths.NEEDRESTART,
+                                    NodePaths.ENGINE_CONFIG_NEXT,
+                                    NodePaths.ENGINE_UNIT_DIR,
+                                    NodePaths.ENGINE_UNIT_PROXY,
+                                    Proxy.FILE,
                                     NodePaths.ENGINE_DIR),
                             NodePaths.TAR.stream())
                     .toList();
@@ -95,6 +105,8 @@ final class NodePlanner {
                 List.of(
                         NodePaths.CONFIG,
                         NodePaths.ENGINE_CONFIG,
+                        NodePaths.ENGINE_OPTIONS,
+                        Proxy.SYSTEM_FILE,
                         NodePaths.TLS_CA,
                         NodePaths.TLS_SERVER,
                         NodePaths.SYSCTL,
@@ -108,6 +120,12 @@ final class NodePlanner {
     NodePlan plan() {
         var reached = new EnumMap<NodeStage, Integer>(NodeStage.class);
         Optional<NodeBundle> bundle = bundle();
+        String sudo = login.equals("root") ? "" : "sudo ";
+        if (engine.wanted()) {
+            EngineObstacles.requireNone(spec.name(), sudo, facts);
+        }
+        var warnings = new ArrayList<String>();
+        FoundState.record(facts).ifPresent(steps::add);
         hostname();
         directory(NodePaths.CONFIG_DIR, 0755);
         spec.software()
@@ -115,7 +133,8 @@ final class NodePlanner {
                 .ifPresent(chosen -> file(NodePaths.SYSTEM, chosen.text() + "\n", 0644));
         kernel();
         reached.put(NodeStage.TUNED, steps.size());
-        engine.prepare(this::file, this::directory, steps, notes, renderer);
+        engine.prepare(this::file, this::directory, steps, notes, warnings, renderer);
+        KernelModules.install(facts).ifPresent(steps::add);
         Optional<NodeFile.SuperviseScript> supervisor = supervisor(bundle.isPresent());
         supervisor.ifPresent(script -> file(NodePaths.SUPERVISE, renderer.render(script), 0755));
         engine.start(steps);
@@ -125,12 +144,14 @@ final class NodePlanner {
             startAtBoot();
         }
         images();
+        HostFirewall.warning(spec.name(), sudo, facts).ifPresent(warnings::add);
         return new NodePlan(
                 new Plan(spec.name(), steps, notes),
                 reached,
                 promises(bundle.isPresent()),
                 rollback,
-                addresses);
+                addresses,
+                warnings);
     }
 
     /// The daemons that must answer in the end, also if the plan is empty. A hanging beltd may be restarted, since its
@@ -242,9 +263,19 @@ final class NodePlanner {
                             new NodeFile.BeltdUnit(
                                     NodePaths.BELTD, NodePaths.CONFIG, engine.wanted()));
             file(NodePaths.UNIT, unit, 0644);
+            exemptFromNeedrestart();
         }
         startBeltd(Sha256.ofText(bundle.sha256() + config + tls + unit), edited);
         removeOldBundles(bundle);
+    }
+
+    /// Also where it is not installed yet.
+    private void exemptFromNeedrestart() {
+        if (packageManager().equals(Optional.of(PackageManager.APT))
+                || facts.files().containsKey(NodePaths.NEEDRESTART_DIR)) {
+            directory(NodePaths.NEEDRESTART_DIR, 0755);
+            file(NodePaths.NEEDRESTART, renderer.render(new NodeFile.NeedrestartExemption()), 0644);
+        }
     }
 
     private NodeBundle installedOr(NodeBundle offered) {
@@ -272,6 +303,7 @@ final class NodePlanner {
 
     /// Small systems lack tar. Alpine's libc cannot run the bundle's Java.
     private void installBundle(NodeBundle bundle) {
+        Glibc.require(spec.name(), facts.system().glibc(), bundle.glibc());
         Optional<PackageManager> manager = packageManager();
         boolean musl = manager.equals(Optional.of(PackageManager.APK));
         var missing = new ArrayList<String>();

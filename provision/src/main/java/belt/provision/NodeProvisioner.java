@@ -91,12 +91,18 @@ public final class NodeProvisioner {
     /// @param changed whether there was something to do
     /// @param lines the executed plan, a line a step
     /// @param notes notes for the operator
+    /// @param warnings what the operator has to do
     /// @param addresses those that the node has now
     public record Provisioned(
-            boolean changed, List<String> lines, List<String> notes, NodeAddresses addresses) {
+            boolean changed,
+            List<String> lines,
+            List<String> notes,
+            List<String> warnings,
+            NodeAddresses addresses) {
         public Provisioned {
             lines = List.copyOf(lines);
             notes = List.copyOf(notes);
+            warnings = List.copyOf(warnings);
         }
     }
 
@@ -211,7 +217,8 @@ public final class NodeProvisioner {
             }
             listener.onStage().accept(node, NodeStage.READY);
             var done = new Plan(node, steps, planned.plan().notes());
-            return new Provisioned(!done.isEmpty(), done.lines(), notes, planned.addresses());
+            return new Provisioned(
+                    !done.isEmpty(), done.lines(), notes, planned.warnings(), planned.addresses());
         }
     }
 

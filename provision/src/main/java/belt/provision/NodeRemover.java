@@ -8,22 +8,36 @@ import belt.provision.step.Step.Action;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/// Turns a node back into a plain machine. Packages stay, the engine's own data stays, and so does
-/// `/etc/docker/daemon.json`, which may hold foreign keys.
+/// Turns a node back into the machine that it was. Packages stay, and the engine goes on with its data and its other
+/// containers.
 public final class NodeRemover {
+    /// belt's files in the folders of others.
+    private static final List<String> DROP_INS =
+            List.of(
+                    NodePaths.UNIT,
+                    NodePaths.OPENRC_SCRIPT,
+                    NodePaths.SYSCTL,
+                    NodePaths.MODULES,
+                    NodePaths.NEEDRESTART,
+                    NodePaths.ENGINE_UNIT_PROXY);
+
     private NodeRemover() {}
 
     /// The facts that a plan needs.
     public static FactsReader.Request request() {
         return new FactsReader.Request(
+                Stream.concat(
+                                DROP_INS.stream(),
+                                Stream.of(
+                                        NodePaths.CONFIG_DIR, NodePaths.SUPERVISE, NodePaths.FOUND))
+                        .toList(),
                 List.of(
-                        NodePaths.CONFIG_DIR,
-                        NodePaths.SUPERVISE,
-                        NodePaths.SYSCTL,
-                        NodePaths.OPENRC_SCRIPT,
-                        NodePaths.UNIT),
-                List.of(NodePaths.TLS_CA),
+                        NodePaths.TLS_CA,
+                        NodePaths.CONFIG,
+                        NodePaths.ENGINE_CONFIG,
+                        NodePaths.FOUND_ENGINE_CONFIG),
                 List.of(),
                 List.of());
     }
@@ -49,10 +63,8 @@ public final class NodeRemover {
         }
         if ((unit || supervised) && !keepState) {
             steps.add(
-                    new Step.Exec(
-                            "remove what is left of the cluster's tasks",
-                            REMOVE_TASKS,
-                            Duration.ofMinutes(2)));
+                    ScriptStep.of("remove what is left of the cluster's tasks", "remove-tasks.sh"));
+            steps.add(ScriptStep.of("remove the cluster's networks", "remove-networks.sh"));
         }
         if (supervised && !unit) {
             steps.add(
@@ -69,16 +81,15 @@ public final class NodeRemover {
         if (facts.files().containsKey(NodePaths.SYSCTL)) {
             steps.add(KernelTuning.restore());
         }
+        List<String> dropIns = DROP_INS.stream().filter(facts.files()::containsKey).toList();
+        if (!dropIns.isEmpty()) {
+            steps.add(new Step.Remove(dropIns));
+        }
+        var notes = new ArrayList<String>();
         var paths = new ArrayList<String>();
-        for (String path :
-                List.of(
-                        NodePaths.UNIT,
-                        NodePaths.OPENRC_SCRIPT,
-                        NodePaths.SYSCTL,
-                        NodePaths.CONFIG_DIR)) {
-            if (facts.files().containsKey(path)) {
-                paths.add(path);
-            }
+        if (facts.files().containsKey(NodePaths.CONFIG_DIR)) {
+            steps.addAll(FoundState.restore(node, facts, notes));
+            paths.add(NodePaths.CONFIG_DIR);
         }
         if (!facts.beltd().bundles().isEmpty() || !facts.beltd().current().isEmpty()) {
             paths.add(NodePaths.BUNDLES);
@@ -90,21 +101,12 @@ public final class NodeRemover {
             }
             steps.add(new Step.Remove(paths));
         }
-        return new Plan(node, steps, List.of());
+        return new Plan(node, steps, notes);
     }
 
     /// The engine keeps running with its containers; only its supervision ends.
     private static final String RELEASE_ENGINE =
             "read -r p _ <" + NodePaths.RUN_DIR + "/dockerd.keeper && kill -KILL \"$p\" || :";
-
-    /// Most of them end when the node leaves its cluster; a node whose beltd did not answer has not left. Their secrets
-    /// may be on a separate file system.
-    private static final String REMOVE_TASKS =
-            """
-            umount /run/belt/files 2>/dev/null || :
-            ids=$(docker ps -aq --filter label=com.docker.swarm.task.id 2>/dev/null) || exit 0
-            [ -z "$ids" ] || docker rm -f $ids >/dev/null
-            """;
 
     /// The same steps that the holder of beltd's socket does by itself some time after beltd has ended.
     private static String handBack() {

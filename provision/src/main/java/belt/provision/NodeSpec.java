@@ -65,11 +65,20 @@ public record NodeSpec(
 
     /// The container engine of a node.
     public sealed interface EngineSpec {
+        /// The operator's wishes.
+        default EngineOptions options() {
+            return EngineOptions.NONE;
+        }
+
         /// None: tasks with `runtime: exec` only. An existing engine is left unchanged and not used.
         record None() implements EngineSpec {}
 
         /// The distribution's own package, unless an engine exists already.
-        record FromDistribution() implements EngineSpec {}
+        record FromDistribution(EngineOptions options) implements EngineSpec {
+            public FromDistribution() {
+                this(EngineOptions.NONE);
+            }
+        }
 
         /// These packages, from repositories that the machine has configured, unless an engine exists already.
         record FromPackages(List<String> packages) implements EngineSpec {

@@ -109,9 +109,8 @@ public record SysctlProfile(int nodes, int tasksPerNode) {
                         .orElse("")
                         .lines()
                         .collect(Collectors.toSet());
-        return on(facts).settings().stream()
-                .map(each -> compare(each, facts.kernel(), refused))
-                .toList();
+        Map<String, String> kernel = KernelModules.valuesOnceLoaded(facts);
+        return on(facts).settings().stream().map(each -> compare(each, kernel, refused)).toList();
     }
 
     private static KernelValue compare(

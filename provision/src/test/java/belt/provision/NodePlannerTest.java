@@ -53,11 +53,13 @@ class NodePlannerTest {
     void plansAFreshMachineWithoutSystemd() {
         assertThat(summaries(plan(new TestFacts())))
                 .containsExactly(
+                        "record how the machine was found",
                         "write /etc/sysctl.d/90-belt.conf (0644)",
                         "make /etc/docker (0755)",
-                        "write /etc/docker/daemon.json (0644)",
                         "install docker.io, ca-certificates",
                         "write /etc/belt/supervise (0755)",
+                        "write /etc/belt/daemon.json.next (0600)",
+                        "let the engine check and use a new /etc/docker/daemon.json",
                         "start dockerd under belt's supervisor",
                         "wait for /run/docker.sock",
                         "install iproute2, nftables",
@@ -73,11 +75,13 @@ class NodePlannerTest {
     void plansAFreshMachineWithSystemd() {
         assertThat(summaries(plan(new TestFacts().systemd().hostname("ip-10-0-0-1"))))
                 .containsExactly(
+                        "record how the machine was found",
                         "set the host name to node1",
                         "write /etc/sysctl.d/90-belt.conf (0644)",
                         "make /etc/docker (0755)",
-                        "write /etc/docker/daemon.json (0644)",
                         "install docker.io, ca-certificates",
+                        "write /etc/belt/daemon.json.next (0600)",
+                        "let the engine check and use a new /etc/docker/daemon.json",
                         "start and enable docker",
                         "wait for /run/docker.sock",
                         "install iproute2, nftables",
@@ -85,6 +89,8 @@ class NodePlannerTest {
                         "point /opt/belt/current to 1.0",
                         "write /etc/belt/beltd.yaml (0644)",
                         "write /etc/systemd/system/beltd.service (0644)",
+                        "make /etc/needrestart/conf.d (0755)",
+                        "write /etc/needrestart/conf.d/belt.conf (0644)",
                         "start and enable beltd",
                         "write /etc/belt/.applied (0644)",
                         "wait for /run/belt/docker.sock");
@@ -155,7 +161,12 @@ class NodePlannerTest {
         for (Step step : plan.steps()) {
             switch (step) {
                 case Step.WriteFile(String path, String content, int mode) -> {
-                    facts.file(path, content, mode);
+                    facts.file(
+                            path.equals(NodePaths.ENGINE_CONFIG_NEXT)
+                                    ? NodePaths.ENGINE_CONFIG
+                                    : path,
+                            content,
+                            mode);
                     applied = path.equals(NodePaths.APPLIED) ? content.strip() : applied;
                 }
                 case Step.WriteSecret(String path, Secret content, int mode) ->
@@ -277,8 +288,10 @@ class NodePlannerTest {
                         .file(NodePaths.ENGINE_CONFIG, "{\"mtu\": 1400}", 0644);
 
         assertThat(summaries(plan(facts)))
-                .contains("reload docker")
-                .doesNotContain("restart docker");
+                .contains(
+                        "write /etc/belt/daemon.json.next (0600)",
+                        "let the engine check and use a new /etc/docker/daemon.json")
+                .noneMatch(step -> step.startsWith("restart"));
     }
 
     @Test
@@ -288,10 +301,11 @@ class NodePlannerTest {
 
         assertThat(summaries(plan(facts)))
                 .containsExactly(
+                        "record how the machine was found",
                         "write /etc/sysctl.d/90-belt.conf (0644)",
                         "make /etc/docker (0755)",
-                        "write /etc/docker/daemon.json (0644)",
-                        "let the engine read its configuration again");
+                        "write /etc/belt/daemon.json.next (0600)",
+                        "let the engine check and use a new /etc/docker/daemon.json");
     }
 
     @Test

@@ -100,7 +100,7 @@ class NodeProvisionerIT {
                 servesAPage(session);
                 survivesAKill(session, specs.getFirst().spec());
                 upgrades(hosts, session, hosts.machines().getFirst());
-                vanishes(session, specs.getFirst().spec());
+                vanishes(session);
             }
         }
     }
@@ -135,8 +135,8 @@ class NodeProvisionerIT {
                                                 Duration.ofMillis(300),
                                                 () -> restarts(session).equals("1 active")))
                         .isTrue();
-                NodeSpec spec = specs.getFirst().spec();
-                Plan plan = NodeRemover.plan("s1", provisioner.facts(session, spec), false);
+
+                Plan plan = NodeRemover.plan("s1", forRemoval(session), false);
                 new StepRunner(BundleCarrier.upload())
                         .run(session, plan, _ -> {}, StopRequest.NEVER);
                 assertThat(session.run(RemoteCommand.of("systemctl is-active beltd")).stdout())
@@ -255,15 +255,18 @@ class NodeProvisionerIT {
         assertThat(text(session, "tail -n 1 /var/log/belt/beltd.log")).startsWith("stand-in 1.1");
     }
 
-    private void vanishes(SshSession session, NodeSpec spec) throws Exception {
-        Plan plan = NodeRemover.plan("p1", provisioner.facts(session, spec), false);
+    private static HostFacts forRemoval(SshSession session) throws InterruptedException {
+        return new FactsReader(InstantSource.system()).read(session, NodeRemover.request());
+    }
+
+    private void vanishes(SshSession session) throws Exception {
+        Plan plan = NodeRemover.plan("p1", forRemoval(session), false);
         new StepRunner(BundleCarrier.upload()).run(session, plan, _ -> {}, StopRequest.NEVER);
         assertThat(
                         text(
                                 session,
                                 "ls -d /etc/belt /opt/belt /run/belt /var/log/belt /etc/sysctl.d/90-belt.conf 2>/dev/null || echo gone"))
                 .isEqualTo("gone\n");
-        assertThat(NodeRemover.plan("p1", provisioner.facts(session, spec), false).isEmpty())
-                .isTrue();
+        assertThat(NodeRemover.plan("p1", forRemoval(session), false).isEmpty()).isTrue();
     }
 }

@@ -180,7 +180,7 @@ class SystemsTest {
                         plan(facts.file(NodePaths.SYSTEM, "debian:12\n", 0644), Optional.empty()));
 
         assertThat(first)
-                .startsWith("write /etc/belt/system (0644)")
+                .startsWith("record how the machine was found", "write /etc/belt/system (0644)")
                 .contains("install docker.io, ca-certificates");
         assertThat(later)
                 .contains("install docker.io, ca-certificates")

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Facts to plan with: a fresh Debian 12 by default.
@@ -19,7 +20,11 @@ final class TestFacts {
     private HostFacts.Services services = HostFacts.Services.NONE;
     private HostFacts.ControlGroups controlGroups = HostFacts.ControlGroups.V2;
     private String hostname = "node1";
-    private HostFacts.Engine engine = new HostFacts.Engine("", "", false, false, false, Map.of());
+    private HostFacts.Engine engine =
+            new HostFacts.Engine("", "", false, false, false, Map.of(), Set.of(), Set.of());
+    private String kernelRelease = "6.1.0";
+    private Set<String> modules = Set.of();
+    private Optional<HostFacts.Firewall> firewall = Optional.empty();
     private HostFacts.Beltd beltd = new HostFacts.Beltd(Map.of(), "", false, false, "", false);
     private final Map<String, FileFact> files =
             new HashMap<>(
@@ -77,7 +82,14 @@ final class TestFacts {
     TestFacts engine(boolean running, boolean supervised, boolean enabled) {
         engine =
                 new HostFacts.Engine(
-                        "/usr/sbin/dockerd", "20.10.24", running, supervised, enabled, Map.of());
+                        "/usr/sbin/dockerd",
+                        "20.10.24",
+                        running,
+                        supervised,
+                        enabled,
+                        Map.of(),
+                        Set.of(),
+                        Set.of());
         return this;
     }
 
@@ -89,7 +101,34 @@ final class TestFacts {
                         engine.running(),
                         engine.supervised(),
                         engine.unitEnabled(),
-                        Map.of(name, identity));
+                        Map.of(name, identity),
+                        engine.flags(),
+                        engine.traits());
+        return this;
+    }
+
+    TestFacts unusualEngine(Set<String> flags, HostFacts.EngineTrait... traits) {
+        engine =
+                new HostFacts.Engine(
+                        engine.daemonPath(),
+                        engine.version(),
+                        engine.running(),
+                        engine.supervised(),
+                        engine.unitEnabled(),
+                        engine.images(),
+                        flags,
+                        Set.of(traits));
+        return this;
+    }
+
+    TestFacts modules(String release, String... loadable) {
+        kernelRelease = release;
+        modules = Set.of(loadable);
+        return this;
+    }
+
+    TestFacts firewall(String program, String listing) {
+        firewall = Optional.of(new HostFacts.Firewall(program, listing.lines().toList()));
         return this;
     }
 
@@ -142,18 +181,21 @@ final class TestFacts {
                 new HostFacts.OperatingSystem(
                         os,
                         arch,
-                        "6.1.0",
+                        kernelRelease,
                         services,
                         hostname,
                         true,
                         manager,
                         Duration.ZERO,
-                        controlGroups),
+                        controlGroups,
+                        "2.36",
+                        modules),
                 new HostFacts.Resources(1L << 30, 2, 10L << 30),
                 engine,
                 beltd,
                 files,
                 kernel,
-                network);
+                network,
+                firewall);
     }
 }

@@ -124,6 +124,34 @@ public sealed interface NodeFile {
         }
     }
 
+    /// The drop-in that gives the engine's unit a proxy.
+    ///
+    /// @param file has the variables
+    record EngineProxy(String file) implements NodeFile {
+        @Override
+        public String template() {
+            return "belt-proxy.conf";
+        }
+
+        @Override
+        public Map<String, Object> variables() {
+            return Map.of("file", file);
+        }
+    }
+
+    /// Keeps needrestart from restarting beltd after an upgrade of packages.
+    record NeedrestartExemption() implements NodeFile {
+        @Override
+        public String template() {
+            return "needrestart.conf";
+        }
+
+        @Override
+        public Map<String, Object> variables() {
+            return Map.of();
+        }
+    }
+
     /// `/etc/sysctl.d/90-belt.conf`.
     ///
     /// @param sizedFor the cluster size behind the values, for a comment in the file
@@ -316,6 +344,7 @@ public sealed interface NodeFile {
             all.put("engineConfig", files.engineConfig());
             all.put("dockerSource", files.dockerSource());
             all.put("operator", operator);
+            all.put("file", "/etc/belt/proxy.env"); // for the drop-in that it includes
             return all;
         }
     }

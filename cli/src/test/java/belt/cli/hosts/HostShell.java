@@ -33,6 +33,13 @@ record HostShell(Host host, Path home, ChangeGate gate) {
             return new Result(
                     0, HostFactsText.of(host, paths("FILES", script), paths("CONTENTS", script)));
         }
+        if (script.contains("objection()")) {
+            return change("configure the engine", this::useEngineConfig);
+        }
+        if (script.contains(NodePaths.FOUND + ".new")) {
+            var folder = new Host.File("700", Optional.empty());
+            return change("record the machine", () -> host.write(NodePaths.FOUND, folder));
+        }
         if (script.contains("needs_reboot()")) {
             return packages(script);
         }
@@ -88,10 +95,13 @@ record HostShell(Host host, Path home, ChangeGate gate) {
         if (script.contains("systemctl restart docker")) {
             return change("restart the engine", host::restartEngine);
         }
-        if (script.endsWith("systemctl reload docker")) {
-            return Result.DONE;
-        }
         return new Result(NOT_FOUND, "HostShell does not know the script: " + script);
+    }
+
+    private void useEngineConfig() {
+        host.write(
+                NodePaths.ENGINE_CONFIG, host.findFile(NodePaths.ENGINE_CONFIG_NEXT).orElseThrow());
+        host.remove(NodePaths.ENGINE_CONFIG_NEXT);
     }
 
     /// The last step of an upload moves the file from the home folder to its place.

@@ -308,6 +308,8 @@ final class SshFarm {
         int run(String script, StringBuilder out, StringBuilder err) throws Exception {
             if (script.contains("say arch")) {
                 out.append(facts(script));
+            } else if (script.contains("objection()")) {
+                files.put("/etc/docker/daemon.json", files.remove("/etc/belt/daemon.json.next"));
             } else if (script.contains("/dev/zero")) {
                 if (fails(this, Fault.HAS_A_FULL_DISK)) {
                     out.append("/opt: No space left on device\n");

@@ -19,6 +19,7 @@ import belt.pki.OperatorCa;
 import belt.pki.Pem;
 import belt.provider.IpAddress;
 import belt.provider.Machine;
+import belt.provision.EngineOptions;
 import belt.provision.NodeAddresses;
 import belt.provision.NodePaths;
 import belt.provision.NodeProvisioner;
@@ -63,6 +64,7 @@ public final class NodeProvisioning {
     private boolean serversRun;
     private Optional<SystemRelease> system = Optional.empty();
     private Map<String, SystemRelease> systems = Map.of();
+    private EngineOptions engineOptions = EngineOptions.NONE;
     private StageLog log = StageLog.none();
 
     public NodeProvisioning(ClusterContext clusterContext, Progress progress) {
@@ -92,6 +94,12 @@ public final class NodeProvisioning {
     /// As {@link #withSystem}, for some machines by their names.
     public NodeProvisioning withSystems(Map<String, SystemRelease> chosen) {
         systems = Map.copyOf(chosen);
+        return this;
+    }
+
+    /// Gives the engines settings and a proxy, which they keep.
+    public NodeProvisioning withEngine(EngineOptions options) {
+        engineOptions = options;
         return this;
     }
 
@@ -219,6 +227,9 @@ public final class NodeProvisioning {
                 Nodes.markProvisioned(clusterContext.cluster(), machine);
                 remember(machine, done.addresses());
                 progress.done(node, done.changed() ? "node is ready" : "nothing to do");
+                done.warnings()
+                        .forEach(
+                                text -> clusterContext.invocation().out().warn(node + ": " + text));
                 done.notes()
                         .forEach(note ->
                                 clusterContext.invocation().out().detail(node + ": " + note));
@@ -310,7 +321,7 @@ public final class NodeProvisioning {
                                                         machine.labels().get(MachineLabels.SYSTEM))
                                                 .map(SystemRelease::parse)),
                         engine
-                                ? new NodeSpec.EngineSpec.FromDistribution()
+                                ? new NodeSpec.EngineSpec.FromDistribution(engineOptions)
                                 : new NodeSpec.EngineSpec.None(),
                         keepVersions ? bundles.keepingInstalled() : bundles,
                         NodeSpec.Supervision.AUTO,

@@ -19,6 +19,7 @@ import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.BundleCarrier;
+import belt.provision.step.Plan;
 import belt.provision.step.StepRunner;
 import java.util.Collection;
 import java.util.List;
@@ -85,15 +86,19 @@ public record NodeCleanup(ClusterContext clusterContext, Progress progress) {
                         .warn(machine.name() + " is a node of another belt cluster: left as it is");
                 return machine;
             }
-            progress.state(machine.name(), "ending its tasks");
-            leave(machine);
+            if (facts.beltd()
+                    .running()) { // else an engine may answer at its port, and leave a swarm of its
+                // own
+                progress.state(machine.name(), "ending its tasks");
+                leave(machine);
+            }
             progress.state(machine.name(), "taking beltd off");
+            Plan plan = NodeRemover.plan(machine.name(), facts, false);
+            plan.notes()
+                    .forEach(note ->
+                            clusterContext.invocation().out().say(machine.name() + ": " + note));
             new StepRunner(BundleCarrier.upload())
-                    .run(
-                            session,
-                            NodeRemover.plan(machine.name(), facts, false),
-                            _ -> {},
-                            clusterContext.invocation().interrupts());
+                    .run(session, plan, _ -> {}, clusterContext.invocation().interrupts());
         }
         return machine;
     }

@@ -136,8 +136,7 @@ public record NodeUpgrade(
             if (!step.newer().engine().isEmpty()) {
                 progress.state(name, "upgrading its engine");
                 PackageUpgrades.upgradeEngine(session);
-            } else if (step.interrupted()
-                    && !step.node().engineVersion().isEmpty()) {
+            } else if (step.interrupted() && !step.node().engineVersion().isEmpty()) {
                 // the earlier run may have ended between the installation and the restart
                 progress.state(name, "restarting its engine");
                 PackageUpgrades.restartEngine(session);

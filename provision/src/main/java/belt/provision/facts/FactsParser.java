@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Parses the output of `facts.sh`.
 final class FactsParser {
@@ -47,7 +49,11 @@ final class FactsParser {
                         p.yes("engine-running"),
                         p.yes("engine-supervised"),
                         p.yes("engine-enabled"),
-                        p.pairs("image")),
+                        p.pairs("image"),
+                        Set.copyOf(p.lines("engine-flag")),
+                        p.lines("engine-trait").stream()
+                                .map(HostFacts.EngineTrait::valueOf)
+                                .collect(Collectors.toSet())),
                 new HostFacts.Beltd(
                         p.pairs("bundle"),
                         p.text("current"),
@@ -57,12 +63,15 @@ final class FactsParser {
                         p.yes("login-in-group")),
                 p.files(),
                 p.pairs("sysctl"),
-                p.network());
+                p.network(),
+                p.lines("firewall").stream()
+                        .findFirst()
+                        .map(program -> new HostFacts.Firewall(program, p.lines("firewall-rule"))));
     }
 
     private HostFacts.Network network() {
         return new HostFacts.Network(
-                many.getOrDefault("address", List.of()).stream()
+                lines("address").stream()
                         .map(line -> line.split(" ", 2))
                         .filter(words -> words.length == 2)
                         .map(words -> new HostFacts.Address(words[0], words[1]))
@@ -84,7 +93,9 @@ final class FactsParser {
                 yes("hosts-know-name"),
                 text("package-manager"),
                 offset.truncatedTo(ChronoUnit.SECONDS),
-                controlGroups());
+                controlGroups(),
+                text("glibc"),
+                Set.copyOf(lines("module")));
     }
 
     private HostFacts.Services services() {
@@ -104,7 +115,7 @@ final class FactsParser {
 
     private Map<String, String> os() {
         Map<String, String> os = new HashMap<>();
-        for (String line : many.getOrDefault("os", List.of())) {
+        for (String line : lines("os")) {
             int equals = line.indexOf('=');
             String value = line.substring(equals + 1);
             boolean quoted =
@@ -121,7 +132,7 @@ final class FactsParser {
     private Map<String, HostFacts.FileFact> files() {
         Map<String, String> contents = pairs("content");
         Map<String, HostFacts.FileFact> files = new HashMap<>();
-        for (String line : many.getOrDefault("file", List.of())) {
+        for (String line : lines("file")) {
             String[] words = line.split(" ", 3);
             if (words.length < 2) {
                 throw new IllegalArgumentException("file line " + line);
@@ -139,13 +150,17 @@ final class FactsParser {
 
     private Map<String, String> pairs(String key) {
         Map<String, String> pairs = new HashMap<>();
-        for (String line : many.getOrDefault(key, List.of())) {
+        for (String line : lines(key)) {
             int space = line.indexOf(' ');
             if (space > 0) {
                 pairs.put(line.substring(0, space), line.substring(space + 1));
             }
         }
         return pairs;
+    }
+
+    private List<String> lines(String key) {
+        return many.getOrDefault(key, List.of());
     }
 
     private String text(String key) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// A machine's state at one moment. Planning uses nothing else, so that a plan can be created and tested without a
 /// machine.
@@ -15,6 +16,7 @@ import java.util.Optional;
 /// @param files the requested files, by path; absent paths do not exist
 /// @param kernel requested sysctl values; absent keys do not exist there, for example in a namespace
 /// @param network its addresses, and what it has of WireGuard
+/// @param firewall its own, if it has one that belt knows and that is active
 public record HostFacts(
         OperatingSystem system,
         Resources resources,
@@ -22,7 +24,8 @@ public record HostFacts(
         Beltd beltd,
         Map<String, FileFact> files,
         Map<String, String> kernel,
-        Network network) {
+        Network network,
+        Optional<Firewall> firewall) {
     public HostFacts {
         files = Map.copyOf(files);
         kernel = Map.copyOf(kernel);
@@ -37,6 +40,8 @@ public record HostFacts(
     /// @param packageManager the program's name, see {@link belt.provision.system.PackageManager}; empty if none was found
     /// @param clockOffset how far the machine's clock is ahead of the local one; negative if behind
     /// @param controlGroups the version of the mounted control groups
+    /// @param glibc the version of its C library; empty if that is another one
+    /// @param modules those of the kernel modules for a node that its kernel has or can load
     public record OperatingSystem(
             Map<String, String> release,
             String arch,
@@ -46,9 +51,12 @@ public record HostFacts(
             boolean hostsKnowName,
             String packageManager,
             Duration clockOffset,
-            ControlGroups controlGroups) {
+            ControlGroups controlGroups,
+            String glibc,
+            Set<String> modules) {
         public OperatingSystem {
             release = Map.copyOf(release);
+            modules = Set.copyOf(modules);
         }
 
         /// A system with systemd or nothing to start daemons, and with version 2 of control groups.
@@ -70,7 +78,9 @@ public record HostFacts(
                     hostsKnowName,
                     packageManager,
                     clockOffset,
-                    ControlGroups.V2);
+                    ControlGroups.V2,
+                    "",
+                    Set.of());
         }
 
         /// Whether systemd is PID 1.
@@ -150,19 +160,45 @@ public record HostFacts(
     /// @param supervised whether belt's supervisor runs it
     /// @param unitEnabled whether systemd starts it at boot
     /// @param images the requested images: name → its id and, after a blank, its label `belt.content`
+    /// @param flags the names of its arguments, now or at its next start, without dashes
+    /// @param traits what is unusual about it
     public record Engine(
             String daemonPath,
             String version,
             boolean running,
             boolean supervised,
             boolean unitEnabled,
-            Map<String, String> images) {
+            Map<String, String> images,
+            Set<String> flags,
+            Set<EngineTrait> traits) {
         public Engine {
             images = Map.copyOf(images);
+            flags = Set.copyOf(flags);
+            traits = Set.copyOf(traits);
         }
 
         public boolean installed() {
             return !daemonPath.isEmpty();
+        }
+    }
+
+    /// What may be unusual about a machine's engine.
+    public enum EngineTrait {
+        /// It is a member of a swarm of Docker's own, or will be when it starts.
+        IN_SWARM,
+        /// Docker's snap is installed.
+        SNAP,
+        /// The program `docker` is missing.
+        NO_CLIENT,
+        /// It reads another file than `/etc/docker/daemon.json`.
+        OTHER_CONFIG
+    }
+
+    /// @param program `ufw` or `firewalld`
+    /// @param listing ufw's rules that accept, as iptables prints them; firewalld's zones
+    public record Firewall(String program, List<String> listing) {
+        public Firewall {
+            listing = List.copyOf(listing);
         }
     }
 

@@ -5,6 +5,7 @@ import static belt.core.ShellWords.quote;
 import belt.core.BeltException;
 import belt.provision.NodePaths;
 import belt.provision.system.PackageManager;
+import belt.provision.system.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +55,8 @@ public final class StepScripts {
     static String install(Step.InstallPackages step) {
         PackageManager manager = manager(step.manager());
         boolean debian = manager == PackageManager.APT; // elsewhere a package starts nothing
-        return (debian && step.keepDaemonsDown() ? NO_DAEMONS : "")
+        return Proxy.EXPORT
+                + (debian && step.keepDaemonsDown() ? NO_DAEMONS : "")
                 + manager.install(step.packages());
     }
 

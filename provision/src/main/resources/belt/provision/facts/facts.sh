@@ -9,6 +9,10 @@ for f in /etc/os-release /usr/lib/os-release; do
 done
 say arch "$(uname -m)"
 say kernel "$(uname -r)"
+say glibc "$(getconf GNU_LIBC_VERSION 2>/dev/null | cut -d' ' -f2)"
+for m in nf_conntrack br_netfilter xt_addrtype; do
+    modprobe -n $m >/dev/null 2>&1 && say module $m
+done
 say systemd "$(yes test -d /run/systemd/system)"
 say openrc "$(yes test -e /run/openrc/softlevel)"
 cg=
@@ -35,6 +39,23 @@ for p in $(cat /run/docker.pid 2>/dev/null); do
     [ "$(cat /proc/$p/comm 2>/dev/null)" = dockerd ] && [ -S /run/docker.sock ] && run=yes
 done
 say engine-running $run
+# the arguments of the engine that runs, and those of its next start
+args=$(
+    [ $run = no ] || tr '\0' ' ' </proc/$p/cmdline
+    unit=$([ -n "$e" ] && systemctl show -p ExecStart -p Environment -p EnvironmentFiles docker 2>/dev/null)
+    echo "$unit"
+    for f in $(echo "$unit" | sed -n 's/^EnvironmentFiles*=\([^ ]*\).*/\1/p'); do sed 's/#.*//' "$f" 2>/dev/null; done
+)
+args=$(echo "$args" | tr -s " \t=\"'" '\n')
+echo "$args" | sed -n 's/^--\([a-z][a-z0-9-]*\)$/engine-flag	\1/p'
+value() { echo "$args" | grep -A 1 -xE -e "$1" | sed -n 2p; }
+config=$(value --config-file)
+[ "${config:=/etc/docker/daemon.json}" = /etc/docker/daemon.json ] || say engine-trait OTHER_CONFIG
+data=$(value '--data-root|--graph|-g')
+[ -n "$data" ] || data=$(cat "$config" 2>/dev/null | tr -d '\n' | sed -nE 's/.*"(data-root|graph)"[^"]*"([^"]*)".*/\2/p')
+[ -e "${data:-/var/lib/docker}/swarm/docker-state.json" ] && say engine-trait IN_SWARM
+[ -e /snap/docker/current ] && say engine-trait SNAP
+command -v docker >/dev/null || say engine-trait NO_CLIENT
 s=/etc/belt/supervise
 if [ "$run" = yes ]; then
     engine=/run/belt/engine.sock # while beltd answers at the other path
@@ -75,6 +96,13 @@ for k in $SYSCTLS; do
 done
 ip -o addr show 2>/dev/null | awk '/ scope global/ {sub("/.*", "", $4); print "address\t" $2 " " $4}'
 say default-route "$({ ip -4 route show; ip -6 route show; } 2>/dev/null | sed -n 's/^default.* dev \([^ ]*\).*/\1/p' | head -n 1)"
+if [ -d /etc/ufw ] && rules=$(iptables -w -S ufw-user-input 2>/dev/null) && iptables -w -S INPUT | grep -qx -e '-P INPUT DROP'; then
+    say firewall ufw
+    echo "$rules" | sed -n '/ACCEPT$/s/^/firewall-rule	/p'
+elif command -v firewall-cmd >/dev/null && systemctl is-active -q firewalld 2>/dev/null; then
+    say firewall firewalld
+    firewall-cmd --list-all-zones 2>/dev/null | sed 's/^/firewall-rule	/'
+fi
 say wg "$(yes command -v wg)"
 say wg-link "$({ test -d /sys/module/wireguard || command -v wireguard-go || modprobe -n wireguard; } >/dev/null 2>&1 && echo yes)"
 say time "$(date +%s)"

@@ -18,7 +18,7 @@ import belt.operations.machine.Cost;
 import belt.operations.machine.HostRequirements;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
-import belt.operations.node.EngineFile;
+import belt.operations.node.NodeBundles;
 import belt.operations.node.NodeProvisioning;
 import belt.operations.state.Workspace;
 import belt.provider.CreatePlan;
@@ -27,6 +27,7 @@ import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import belt.provider.MachineSpec;
 import belt.provider.ProviderType;
+import belt.provision.EngineOptions;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,7 +108,7 @@ final class Create implements Command {
         ProviderType type = type(call, fleet);
         Map<String, String> own = drivers.given(call, type);
         checkEnginePort(call);
-        Map<String, Object> settings = engine.settings(call);
+        EngineOptions settings = engine.options(call);
         var labels = new LinkedHashMap<>(engine.labels(call, MachineWords.driver(type.name())));
         if (call.has(bare)) {
             labels.put(MachineLabels.BARE, "true");
@@ -199,10 +200,14 @@ final class Create implements Command {
             try (MachineProvider open =
                     order.clusterContext().open(order.type().name(), order.options())) {
                 open.check();
-                return open.plan(
-                        CreateRequest.of(
-                                List.of(order.name()),
-                                MachineSpec.of(order.size(), key).withLabels(order.labels())));
+                CreatePlan plan =
+                        open.plan(
+                                CreateRequest.of(
+                                        List.of(order.name()),
+                                        MachineSpec.of(order.size(), key)
+                                                .withLabels(order.labels())));
+                NodeBundles.of(call.io().environment()).requireFit(plan);
+                return plan;
             }
         } catch (BeltException.Bug e) {
             throw e;
@@ -263,8 +268,7 @@ final class Create implements Command {
         }
     }
 
-    private void make(Call call, Order order, Map<String, Object> settings)
-            throws InterruptedException {
+    private void make(Call call, Order order, EngineOptions settings) throws InterruptedException {
         ClusterContext clusterContext = order.clusterContext();
         String name = order.name();
         call.out().line("Creating machine...");
@@ -286,16 +290,11 @@ final class Create implements Command {
                 return;
             }
             call.out().line("Waiting for SSH to be available...");
-            if (!settings.isEmpty()) {
-                EngineFile.write(
-                        call.invocation(),
-                        clusterContext,
-                        made.getFirst(),
-                        EngineFlags.json(settings));
-            }
             call.out().line("Installing Docker...");
             OutcomeSummary.require(
-                    new NodeProvisioning(clusterContext, progress).provision(made),
+                    new NodeProvisioning(clusterContext, progress)
+                            .withEngine(settings)
+                            .provision(made),
                     "were made, but are no nodes yet");
             call.out().line("Checking connection to Docker...");
             new Endpoint(call.invocation(), clusterContext.cluster(), made.getFirst())

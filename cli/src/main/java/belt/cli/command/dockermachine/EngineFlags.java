@@ -3,12 +3,15 @@ package belt.cli.command.dockermachine;
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.core.BeltException;
-import belt.core.json.Json;
+import belt.core.Secret;
 import belt.operations.cluster.MachineLabels;
 import belt.operations.invocation.RequestProblem;
+import belt.provision.EngineOptions;
+import belt.provision.system.Proxy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /// The flags of `create` that all drivers share, about the engine and classic Swarm.
@@ -84,8 +87,7 @@ final class EngineFlags {
         return labels;
     }
 
-    /// The settings that the engine's configuration needs before it is installed; empty if none were requested.
-    Map<String, Object> settings(Call call) {
+    EngineOptions options(Call call) {
         var settings = new LinkedHashMap<String, Object>();
         call.get(opt).forEach((key, value) -> settings.put(key, typed(value)));
         List<String> mirrors = new ArrayList<>(call.get(mirror));
@@ -99,36 +101,23 @@ final class EngineFlags {
             settings.put("insecure-registries", call.get(insecure));
         }
         call.find(storage).ifPresent(name -> settings.put("storage-driver", name));
-        Map<String, String> proxies = proxies(call.get(env));
-        if (!proxies.isEmpty()) {
-            settings.put("proxies", proxies);
-        }
-        return settings;
+        return new EngineOptions(settings, proxy(call.get(env)));
     }
 
-    /// The engine's configuration as a file.
-    static String json(Map<String, Object> settings) {
-        return Json.pretty(settings) + "\n";
-    }
-
-    /// daemon.json has keys for the proxies, but for no other variable.
-    private Map<String, String> proxies(Map<String, String> variables) {
-        var proxies = new LinkedHashMap<String, String>();
-        variables.forEach((name, value) -> {
-            switch (name.toUpperCase(java.util.Locale.ROOT)) {
-                case "HTTP_PROXY" -> proxies.put("http-proxy", value);
-                case "HTTPS_PROXY" -> proxies.put("https-proxy", value);
-                case "NO_PROXY" -> proxies.put("no-proxy", value);
-                default ->
-                        throw new BeltException.InvalidInput(
-                                RequestProblem.BAD_VALUE,
-                                env.longName()
-                                        + ": "
-                                        + name
-                                        + " is none of HTTP_PROXY, HTTPS_PROXY and NO_PROXY");
+    private Proxy proxy(Map<String, String> given) {
+        var variables = new LinkedHashMap<String, Secret>();
+        given.forEach((name, value) -> {
+            if (!name.matches("(?i)(https?|no)_proxy")) {
+                throw new BeltException.InvalidInput(
+                        RequestProblem.BAD_VALUE,
+                        env.longName()
+                                + ": "
+                                + name
+                                + " is none of HTTP_PROXY, HTTPS_PROXY and NO_PROXY");
             }
+            variables.put(name.toLowerCase(Locale.ROOT), Secret.of(value));
         });
-        return proxies;
+        return new Proxy(variables);
     }
 
     private static Object typed(String value) {

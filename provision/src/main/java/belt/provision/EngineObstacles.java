@@ -1,0 +1,37 @@
+package belt.provision;
+
+import belt.core.BeltException;
+import belt.provision.facts.HostFacts;
+import belt.provision.facts.HostFacts.EngineTrait;
+import java.util.Set;
+
+/// Engines that a machine may have, and that provisioning would harm.
+final class EngineObstacles {
+    private EngineObstacles() {}
+
+    /// @param sudo what precedes a command that the login account runs as root
+    /// @throws BeltException.Conflict if the machine has such an engine
+    static void requireNone(String node, String sudo, HostFacts facts) {
+        Set<EngineTrait> traits = facts.engine().traits();
+        if (traits.contains(EngineTrait.IN_SWARM)) {
+            String docker =
+                    facts.beltd().running()
+                            ? "docker -H unix://" + NodePaths.ENGINE_SOCKET
+                            : "docker";
+            throw new BeltException.Conflict(
+                            ProvisionProblem.ENGINE_IN_SWARM,
+                            node + ": its engine is in a swarm of Docker's own")
+                    .withDetail(
+                            "nothing was changed on it; leaving that swarm ends its tasks there, and a manager needs --force")
+                    .withRemedy("belt ssh " + node + " -- " + sudo + docker + " swarm leave");
+        }
+        if (traits.contains(EngineTrait.SNAP) && !facts.engine().installed()) {
+            throw new BeltException.Conflict(
+                            ProvisionProblem.ENGINE_IS_SNAP,
+                            node + ": its engine is Docker's snap, which belt cannot use")
+                    .withDetail(
+                            "nothing was changed on it; the snap's containers and volumes are removed with it")
+                    .withRemedy("belt ssh " + node + " -- " + sudo + "snap remove docker");
+        }
+    }
+}

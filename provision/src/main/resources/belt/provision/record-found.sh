@@ -1,0 +1,21 @@
+# Records what provisioning and beltd are about to change, for restore-found.sh.
+set -e
+mkdir -p -m 755 /etc/belt
+rm -rf /etc/belt/found.new
+mkdir -m 700 /etc/belt/found.new
+cd /etc/belt/found.new
+cat /proc/sys/kernel/hostname >name
+for file in /etc/hostname /etc/hosts /etc/docker/daemon.json; do
+    [ ! -e $file ] || cp -p $file .
+done
+for folder in needrestart/conf.d needrestart systemd/system/docker.service.d modules-load.d sysctl.d docker; do
+    [ -e /etc/$folder ] || echo /etc/$folder
+done >new-folders
+{
+    grep '^belt:' /etc/group >group
+    cat /proc/sys/net/ipv4/conf/all/forwarding >forwarding4
+    cat /proc/sys/net/ipv6/conf/all/forwarding >forwarding6
+    iptables -w -S FORWARD | head -n 1 >policy4
+    ip6tables -w -S FORWARD | head -n 1 >policy6
+} 2>/dev/null || :
+[ -e ../found ] || mv ../found.new ../found
