@@ -1,13 +1,11 @@
 package belt.cluster;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// `belt node upgrade --engine` and `--system` with the real apt and engine, and a package source on the machine.
 @Tag("full")
@@ -18,8 +16,7 @@ class PackageUpgradesIT {
     private final Terminal sh = new Terminal();
 
     @Test
-    void upgradesTheEngineWithItsPartsThenTheSystem( @TempDir Path folder)
-            throws Exception {
+    void upgradesTheEngineWithItsPartsThenTheSystem(@TempDir Path folder) throws Exception {
         Needs.assumeMet();
         sh.open(new Operator(Operator.CLONE, folder));
         sh.ok("belt cluster new --driver local demo; belt use demo");
