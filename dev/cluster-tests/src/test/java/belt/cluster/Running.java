@@ -14,12 +14,14 @@ import java.util.regex.Pattern;
 /// A started command.
 final class Running {
     private static final Duration LONGEST = Duration.ofMinutes(12);
+    private static final int SLOW_SECONDS = 10;
 
     private final Process process;
     private final List<String> command;
     private final List<String> out = new CopyOnWriteArrayList<>();
     private final List<String> err = new CopyOnWriteArrayList<>();
     private final List<Thread> readers;
+    private final long begunNanos = System.nanoTime();
 
     private Running(Process process, List<String> command) {
         this.process = process;
@@ -76,7 +78,18 @@ final class Running {
         for (Thread reader : readers) {
             reader.join();
         }
+        log();
         return new Operator.Result(process.exitValue(), text(out), text(err));
+    }
+
+    /// The test's output shows where its time went.
+    private void log() {
+        double seconds = (System.nanoTime() - begunNanos) / 1e9;
+        String line = String.join(" ", command).replace('\n', ' ');
+        System.out.printf("%6.1f s  exit %d  %.200s%n", seconds, process.exitValue(), line);
+        if (seconds > SLOW_SECONDS) {
+            System.out.print(text(err).indent(10));
+        }
     }
 
     private static String text(List<String> lines) {
