@@ -171,6 +171,7 @@ public final class KnownHosts {
             for (Map.Entry<SshTarget, SshTarget> move : moves.entrySet()) {
                 String from = move.getKey().knownHostsName() + " ";
                 lines.stream()
+                        .map(line -> line.strip().replace('\t', ' '))
                         .filter(line -> line.startsWith(from))
                         .map(line ->
                                 move.getValue().knownHostsName()
@@ -209,7 +210,7 @@ public final class KnownHosts {
         int number = 0;
         for (String line : lines) {
             number++;
-            if (line.isBlank() || line.startsWith("#")) {
+            if (line.isBlank() || line.strip().startsWith("#")) {
                 continue;
             }
             Optional<KnownHostsEntry> entry = KnownHostsEntry.parse(line);

@@ -21,7 +21,7 @@ import javax.crypto.spec.SecretKeySpec;
 /// @param key the key
 public record KnownHostsEntry(String marker, List<String> names, SshPublicKey key) {
     public static Optional<KnownHostsEntry> parse(String line) {
-        String rest = line.strip();
+        String rest = line.strip().replace('\t', ' ');
         String marker = "";
         if (rest.startsWith("#")) {
             return Optional.empty();

@@ -145,4 +145,14 @@ class KnownHostsTest {
                 .hasMessageEndingWith("known_hosts:2: not a host key line")
                 .hasFieldOrPropertyWithValue("code", SshProblem.KNOWN_HOSTS_UNREADABLE);
     }
+
+    @Test
+    void takesTabsAndIndentationAsOpenSshDoes() throws Exception {
+        String lines = " # ours\n 10.77.0.2  " + one + " note\r\n@revoked * " + two + "\n";
+        Files.writeString(folder.resolve("known_hosts"), lines.replace(' ', '\t'));
+        assertThat(known().keysOf(WEB1)).containsExactly(one);
+
+        known().move(Map.of(WEB1, WEB2));
+        assertThat(known().keysOf(WEB2)).containsExactly(one);
+    }
 }
