@@ -182,7 +182,8 @@ public record ClusterContext(Invocation invocation, ClusterState cluster, Cluste
                                 own,
                                 credentials(type, account),
                                 around,
-                                invocation.limits().parallel()));
+                                invocation.limits().parallel(),
+                                invocation.limits().timeout()));
         return invocation.access().writes() ? provider : new ReadOnlyProvider(provider);
     }
 

@@ -128,6 +128,7 @@ final class ListingPoller {
                                 .filter(machine -> lagging.remove(machine.id()))
                                 .toList());
         var allocated = new ArrayList<Machine>();
+        var unfinished = new ArrayList<Machine>();
         var addressed = new ArrayList<Machine>();
         for (Machine machine : seen.machines().values()) {
             Item item = creation.find(machine.name()).orElse(null);
@@ -140,12 +141,16 @@ final class ListingPoller {
                 }
             } else if (isReady(machine)) {
                 addressed.add(machine);
+            } else if (item.unmade()) {
+                // its call has failed, so nobody finishes it: only another call does
+                unfinished.add(machine);
             } else if (item.id().isEmpty()) {
                 allocated.add(machine);
             }
         }
         creation.write(CreationLine.ALLOCATED, allocated);
         context.ledger().put(allocated);
+        context.ledger().put(unfinished);
         context.ledger().put(addressed);
         creation.write(CreationLine.ADDRESSED, addressed);
         addressed.forEach(machine -> {

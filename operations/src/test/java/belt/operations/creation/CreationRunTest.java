@@ -20,9 +20,12 @@ import belt.provider.testkit.FakeClock;
 import belt.provider.testkit.FakeCloud;
 import belt.provider.testkit.FakeCloudType;
 import belt.provider.testkit.Faults;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -221,6 +224,42 @@ class CreationRunTest {
         String older = Files.readString(journal).replaceAll(",\"hostKey\":\"[^\"]*\"", "");
         Files.writeString(journal, older);
         assertThat(reread().hasKeylessCalls()).isTrue();
+    }
+
+    @Test
+    void aMachineThatAFailedCallLeftUnfinishedIsNotWaitedFor() throws Exception {
+        CreationContext usual = creationContext();
+        var late = new BeltException.Unreachable(ProviderProblem.UNAVAILABLE, "sshd is late");
+        var left = new ArrayList<Machine>();
+        InvocationHandler failing =
+                (_, method, arguments) -> {
+                    Object result = method.invoke(usual.provider(), arguments);
+                    if (method.getName().equals("create")) {
+                        left.add(
+                                (Machine)
+                                        ((Outcome.Done<?>) ((List<?>) result).getFirst()).value());
+                        return List.of(new Outcome.Failed<Machine>("n1", late));
+                    }
+                    return method.getName().equals("list") ? left : result;
+                };
+        var provider =
+                (MachineProvider)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {MachineProvider.class},
+                                failing);
+        var context =
+                new CreationContext(
+                        provider,
+                        ledger,
+                        usual.around(),
+                        Progress.NONE,
+                        () -> false,
+                        1,
+                        usual.timeout());
+
+        assertThat(problems(new CreationRun(context, creation(1)).run())).containsExactly(late);
+        assertThat(cluster.inventory().machines()).extracting(Machine::name).containsExactly("n1");
     }
 
     private Creation creation(int count) {

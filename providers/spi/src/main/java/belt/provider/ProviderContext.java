@@ -1,6 +1,7 @@
 package belt.provider;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 
 /// The cluster, options and credentials that a provider is bound to.
@@ -12,17 +13,31 @@ import java.util.Map;
 /// @param credentials the account's secrets
 /// @param around clock, waiting, environment
 /// @param parallel the maximum of concurrent operations
+/// @param timeout how long a call may wait for a machine, `--timeout`
 public record ProviderContext(
         String cluster,
         Path stateDir,
         Map<String, String> options,
         Credentials credentials,
         Surroundings around,
-        int parallel) {
+        int parallel,
+        Duration timeout) {
     private static final int PARALLEL = 16;
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     public ProviderContext {
         options = Map.copyOf(options);
+    }
+
+    /// With the default timeout.
+    public ProviderContext(
+            String cluster,
+            Path stateDir,
+            Map<String, String> options,
+            Credentials credentials,
+            Surroundings around,
+            int parallel) {
+        this(cluster, stateDir, options, credentials, around, parallel, TIMEOUT);
     }
 
     /// A context without options and credentials.
@@ -33,17 +48,18 @@ public record ProviderContext(
 
     /// The same with these options.
     public ProviderContext withOptions(Map<String, String> given) {
-        return new ProviderContext(cluster, stateDir, given, credentials, around, parallel);
+        return new ProviderContext(
+                cluster, stateDir, given, credentials, around, parallel, timeout);
     }
 
     /// The same with these credentials.
     public ProviderContext withCredentials(Credentials given) {
-        return new ProviderContext(cluster, stateDir, options, given, around, parallel);
+        return new ProviderContext(cluster, stateDir, options, given, around, parallel, timeout);
     }
 
     /// The same with another limit.
     public ProviderContext withParallel(int most) {
         return new ProviderContext(
-                cluster, stateDir, options, credentials, around, Math.max(1, most));
+                cluster, stateDir, options, credentials, around, Math.max(1, most), timeout);
     }
 }

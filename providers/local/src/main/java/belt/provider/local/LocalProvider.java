@@ -91,7 +91,7 @@ final class LocalProvider implements MachineProvider {
                         init,
                         batch,
                         LocalSize.parse(batch.spec().size()));
-        var creation = new MachineCreation(host, wanted, onState);
+        var creation = new MachineCreation(host, wanted, onState, SshWait.of(context));
         Preflight.requireRights();
         host.preflight().require(init);
         String base = creation.register(context.around().clock().instant());
@@ -183,7 +183,7 @@ final class LocalProvider implements MachineProvider {
     }
 
     private MachinePower power() {
-        return new MachinePower(host, folder());
+        return new MachinePower(host, folder(), SshWait.of(context));
     }
 
     private List<Outcome<Machine>> forEach(Collection<Machine> machines, Work work)

@@ -6,7 +6,6 @@ import belt.linux.BootId;
 import belt.linux.FileLock;
 import belt.provider.Machine;
 import belt.provider.MachineState;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
@@ -19,8 +18,9 @@ import java.util.function.Consumer;
 /// @param host this host
 /// @param wanted the request
 /// @param onState receives every change of state
-record MachineCreation(LocalHost host, LocalRequest wanted, Consumer<Machine> onState) {
-    private static final Duration SSH = Duration.ofSeconds(60);
+/// @param sshWait how long a start may take
+record MachineCreation(
+        LocalHost host, LocalRequest wanted, Consumer<Machine> onState, SshWait sshWait) {
 
     /// Ensures that the segment and a base exist, and records the machines that are not recorded yet.
     ///
@@ -68,6 +68,18 @@ record MachineCreation(LocalHost host, LocalRequest wanted, Consumer<Machine> on
 
     private Machine make(MachineRecord record, String base) throws InterruptedException {
         onState.accept(record.toMachine(MachineState.NEW, null));
+        // a machine that was late would be late again if it began anew
+        MachineRecord made =
+                host.processes(record, wanted.folder()).hasBooted() ? record : start(record, base);
+        host.processes(made, wanted.folder()).awaitSsh(sshWait);
+        MachineRecord done = made.with(MachineRecord.Phase.MADE);
+        wanted.folder().write(done);
+        Machine machine = done.toMachine(MachineState.ACTIVE, null);
+        onState.accept(machine);
+        return machine;
+    }
+
+    private MachineRecord start(MachineRecord record, String base) throws InterruptedException {
         var disk = new MachineDisk(wanted.folder().disk(record.name()));
         host.removeFromKernel(record.id());
         String hostKey =
@@ -78,14 +90,8 @@ record MachineCreation(LocalHost host, LocalRequest wanted, Consumer<Machine> on
         MachineRecord made = record.withDisk(base, hostKey).started(BootId.current());
         wanted.folder().write(made);
         Fabric fabric = host.readyFor(made, wanted.folder());
-        var processes = host.processes(made, wanted.folder());
-        processes.start(fabric, host.bases());
-        processes.awaitSsh(SSH);
-        MachineRecord done = made.with(MachineRecord.Phase.MADE);
-        wanted.folder().write(done);
-        Machine machine = done.toMachine(MachineState.ACTIVE, null);
-        onState.accept(machine);
-        return machine;
+        host.processes(made, wanted.folder()).start(fabric, host.bases());
+        return made;
     }
 
     /// The host's entry comes first: an entry without a record is removed by the next create or delete.

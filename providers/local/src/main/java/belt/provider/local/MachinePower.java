@@ -6,14 +6,13 @@ import belt.linux.FileLock;
 import belt.provider.Machine;
 import belt.provider.MachineSize;
 import belt.provider.MachineState;
-import java.time.Duration;
 
 /// Starts and stops machines.
 ///
 /// @param host this host
 /// @param folder the cluster's folder
-record MachinePower(LocalHost host, ClusterFolder folder) {
-    private static final Duration SSH = Duration.ofSeconds(60);
+/// @param sshWait how long a start may take
+record MachinePower(LocalHost host, ClusterFolder folder, SshWait sshWait) {
 
     Machine start(Machine machine) throws InterruptedException {
         try (FileLock _ = host.lockMachine(folder, machine.name())) {
@@ -24,7 +23,7 @@ record MachinePower(LocalHost host, ClusterFolder folder) {
                 Fabric fabric = host.readyFor(record, folder);
                 folder.write(record.started(BootId.current()));
                 processes.start(fabric, host.bases());
-                processes.awaitSsh(SSH);
+                processes.awaitSsh(sshWait);
             }
             return record.toMachine(MachineState.ACTIVE, null);
         }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A machine in the kernel: the processes of one control group. No pid is ever stored; the group's name derives from
 /// the machine's id, and its first process is the one with pid 1 in its own pid namespace.
@@ -51,6 +52,13 @@ record MachineProcesses(MachineRecord record, MachineDisk disk, CgroupLayout cgr
                 .filter(pid -> ProcessNamespaces.of(pid).isInit())
                 .findFirst()
                 .flatMap(ProcessId::find);
+    }
+
+    /// Whether its first process has got past belt's scripts, so that it has its mounts and its network.
+    boolean hasBooted() {
+        return init().flatMap(first -> ProcessStat.find(first.pid()))
+                .filter(stat -> List.of("tini", "systemd").contains(stat.name()))
+                .isPresent();
     }
 
     /// Starts it, after removing the remains of an earlier start.
@@ -141,39 +149,31 @@ record MachineProcesses(MachineRecord record, MachineDisk disk, CgroupLayout cgr
     }
 
     /// Waits until its sshd answers.
-    void awaitSsh(Duration timeout) throws InterruptedException {
-        boolean[] died = {false};
-        boolean[] answered = {false};
-        Deadline deadline = Deadline.in(timeout);
-        deadline.await(
-                LOOK,
-                () -> {
-                    answered[0] = SshProbe.answers(record.address(), 22, Duration.ofMillis(500));
-                    died[0] = !answered[0] && isEmpty() && isEmpty();
-                    return answered[0] || died[0];
-                });
-        if (died[0]) {
+    void awaitSsh(SshWait wait) throws InterruptedException {
+
+        boolean answered = wait.await(record, this::hasDied);
+        if (!answered && hasDied()) {
             throw new BeltException.OperationFailed(
                             LocalProblem.MACHINE_DIED,
                             record.name() + ": its first process ended while it was started")
                     .withDetail(disk.log() + " ends with: " + lastLine());
         }
-        if (!answered[0]) {
+        if (!answered) {
             throw new BeltException.Unreachable(
                             LocalProblem.NO_SSH,
                             record.name()
                                     + ": sshd does not answer on "
                                     + record.address()
                                     + " after "
-                                    + timeout.toSeconds()
+                                    + wait.timeout().toSeconds()
                                     + " s")
                     .withDetail(disk.log() + " ends with: " + lastLine());
         }
     }
 
     /// Check twice: systemd moves itself into a child group, and a single scan of all groups may miss it.
-    private boolean isEmpty() {
-        return group().processes().isEmpty();
+    private boolean hasDied() {
+        return Stream.generate(group()::processes).limit(2).allMatch(each -> each.isEmpty());
     }
 
     /// The processes in the machine's own pid namespace, not in a container's: an engine ends its containers itself.

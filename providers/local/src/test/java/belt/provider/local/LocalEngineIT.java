@@ -1,6 +1,7 @@
 package belt.provider.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.linux.CgroupLayout;
 import belt.linux.MountTable;
@@ -8,7 +9,9 @@ import belt.provider.CreateRequest;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import belt.provider.Selection;
+import belt.provider.Waiting;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +110,9 @@ class LocalEngineIT {
                         MachineRecord.Init.TINI,
                         provider.plan(request).batches().getFirst(),
                         LocalSize.parse("128mb"));
-        var creation = new MachineCreation(local, wanted, _ -> {});
+        var creation =
+                new MachineCreation(
+                        local, wanted, _ -> {}, SshWait.of(TestHost.context("demo", folder)));
         String base = creation.register(Instant.EPOCH);
         Machine machine = creation.make("node1", base);
         try {
@@ -131,5 +136,39 @@ class LocalEngineIT {
 
     private Machine create(Map<String, String> options) throws InterruptedException {
         return host.create("demo", folder, "1gb", options, List.of("node1")).getFirst();
+    }
+
+    @Test
+    void goesOnWithAMachineWhoseSshdCameLate() throws Exception {
+        var provider = host.open("demo", folder);
+        var batch =
+                provider.plan(CreateRequest.of(List.of("late"), host.spec("128mb")))
+                        .batches()
+                        .getFirst();
+        var machines = ClusterFolder.of(folder);
+        var wanted =
+                new LocalRequest(
+                        "demo", machines, MachineRecord.Init.TINI, batch, LocalSize.parse("128mb"));
+        var hasty =
+                new MachineCreation(
+                        host.host(),
+                        wanted,
+                        _ -> {},
+                        new SshWait(Duration.ZERO, Duration.ZERO, Waiting.real()));
+        String base = hasty.register(Instant.EPOCH);
+        try {
+            assertThatThrownBy(() -> hasty.make("late", base))
+                    .hasFieldOrPropertyWithValue("code", LocalProblem.NO_SSH);
+            var processes = host.host().processes(machines.find("late").orElseThrow(), machines);
+            TestHost.await("its boot", processes::hasBooted);
+            var first = processes.init();
+
+            Machine machine = TestHost.values(provider.create(batch, _ -> {})).getFirst();
+
+            assertThat(host.sshOutput(machine, "hostname")).isEqualTo("late");
+            assertThat(processes.init()).isEqualTo(first);
+        } finally {
+            host.deleteAll(Map.of("demo", folder));
+        }
     }
 }
