@@ -18,6 +18,20 @@ final class CommandModules {
             Pattern.compile("^~[\\w.-]*(?:/|$)|\\$([A-Za-z_]\\w*)|\\$\\{([A-Za-z_]\\w*)}");
     private static final Pattern WILDCARD = Pattern.compile("[*?]|\\[!?[\\w.-]+]");
 
+    /// Writes its input to the program `$t`, in the first folder that is not mounted `noexec`.
+    private static final String RECEIVE_PROGRAM =
+            """
+            t=
+            trap 'rm -f "$t"' EXIT
+            for d in "${TMPDIR:-/tmp}" "$HOME" /var/tmp /var/lib; do
+                new=$(mktemp "$d/.belt.XXXXXX" 2>/dev/null) || continue
+                rm -f "$t"
+                t=$new
+                chmod 700 "$t" && [ -x "$t" ] && break
+            done
+            cat >"${t:?no folder takes a temporary file}" || exit
+            """;
+
     private CommandModules() {}
 
     static ModulePlan command(Arguments args, NodeProbe probe) throws InterruptedException {
@@ -67,11 +81,7 @@ final class CommandModules {
                                 .skip(1)
                                 .map(w -> " " + quote(w))
                                 .collect(Collectors.joining());
-        String script =
-                "t=$(mktemp) || exit\ntrap 'rm -f \"$t\"' EXIT\ncat >\"$t\" && chmod 700 \"$t\" || exit\n"
-                        + folder(args)
-                        + start
-                        + " </dev/null\n";
+        String script = RECEIVE_PROGRAM + folder(args) + start + " </dev/null\n";
         return new ModulePlan.Command("run " + args.require("cmd"), script, Optional.of(file));
     }
 
