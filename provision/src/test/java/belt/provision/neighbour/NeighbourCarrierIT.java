@@ -18,7 +18,6 @@ import belt.provision.step.StepRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -54,11 +53,12 @@ class NeighbourCarrierIT {
                 assertThat(carrier.passedOn()).isEqualTo(1);
                 assertThat(said(client, first, "ls -A /opt/belt")).isEqualTo("1.0\n");
 
-                long began = System.nanoTime();
                 install(client, apart, new StepRunner(carrier), bundle, "");
                 assertThat(carrier.passedOn()).isEqualTo(1);
-                assertThat(Duration.ofNanos(System.nanoTime() - began))
-                        .isLessThan(Duration.ofSeconds(30));
+                assertThat(said(client, first, "nft list set ip apart tries"))
+                        .as("the ports from which it has tried: one or two, then it gave up")
+                        .containsPattern("elements = \\{ \\d+(,\\s+\\d+)? }");
+                assertThat(said(client, apart, "ls -A /opt/belt")).isEqualTo("1.0\n");
             }
             assertThat(said(client, first, "grep -l [P]assOn /proc/[0-9]*/cmdline")).isEmpty();
             assertThat(said(client, second, "ls -A /opt/belt")).isEqualTo("1.0\n");
@@ -123,12 +123,13 @@ class NeighbourCarrierIT {
     /// A machine ignores another one's requests for bundles, as behind a firewall.
     private static String drop(Machine from) {
         return "nft add table ip apart"
+                + " && nft add set ip apart tries '{ type inet_service; flags dynamic; }'"
                 + " && nft add chain ip apart in '{ type filter hook input priority 0; }'"
                 + " && nft add rule ip apart in ip saddr "
                 + from.addresses().getFirst()
                 + " tcp dport "
                 + PassingScripts.PORT
-                + " drop && echo ok";
+                + " add @tries '{ tcp sport }' drop && echo ok";
     }
 
     private static void install(

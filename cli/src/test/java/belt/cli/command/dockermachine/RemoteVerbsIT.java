@@ -5,16 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.cli.Belt;
 import belt.cli.term.Io;
 import belt.cli.term.Terminals;
+import belt.operations.cluster.ClusterKeys;
+import belt.operations.state.Workspace;
 import belt.provision.ssh.TestSshd;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RemoteVerbsIT {
     @TempDir private Path folder;
 
+    private final Map<String, String> variables = new HashMap<>();
     private TestSshd sshd;
     private Path home;
     private Path there;
@@ -35,6 +41,8 @@ class RemoteVerbsIT {
     void start() throws Exception {
         sshd = TestSshd.start(Files.createDirectories(folder.resolve("sshd")));
         home = Files.createDirectories(folder.resolve("operator"));
+        variables.put("HOME", home.toString());
+        variables.put("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
         there = Files.createDirectories(folder.resolve("machine"));
         for (String name : new String[] {"box", "other"}) {
             Answer made =
@@ -71,7 +79,7 @@ class RemoteVerbsIT {
                         new PrintStream(out, true, StandardCharsets.UTF_8),
                         new PrintStream(err, true, StandardCharsets.UTF_8),
                         Terminals.NONE,
-                        Map.of("HOME", home.toString(), "PATH", "/usr/sbin:/usr/bin:/sbin:/bin"),
+                        variables,
                         home,
                         home,
                         InstantSource.system(),
@@ -177,11 +185,20 @@ class RemoteVerbsIT {
     }
 
     @Test
-    void askingADeadEngineEndsInTime() {
-        long began = System.nanoTime();
-        Answer answer = belt("", "machine", "ls", "-t", "1");
-        assertThat(answer.exit()).isZero();
-        assertThat(answer.out()).contains("box");
-        assertThat(System.nanoTime() - began).isLessThan(20_000_000_000L);
+    void anEngineThatNeverAnswersIsGivenUp() throws Exception {
+        try (var silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+            variables.put("BELT_API_PORT", String.valueOf(silent.getLocalPort()));
+            var keys =
+                    new ClusterKeys(
+                            Workspace.find(home).require("default"), InstantSource.system());
+            keys.operatorCa();
+            keys.ensureClientCertificate("operator");
+
+            Answer answer =
+                    belt("", "machine", "ls", "-t", "1", "-f", "{{.Name}} {{.State}} {{.Error}}");
+
+            assertThat(answer.exit()).isZero();
+            assertThat(answer.out()).containsPattern("box Timeout .* 1 ?s");
+        }
     }
 }
