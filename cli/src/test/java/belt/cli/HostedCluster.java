@@ -50,7 +50,7 @@ final class HostedCluster implements AutoCloseable {
 
     static HostedCluster start() throws IOException, GeneralSecurityException {
         Path folder = Files.createTempDirectory("belt-hosted-");
-        var cluster = new HostedCluster(folder, new Hosts(folder.resolve("hosts"), MACHINES));
+        var cluster = new HostedCluster(folder, new Hosts(MACHINES));
         try {
             cluster.release();
             cluster.belt("cluster new --driver hosted demo");

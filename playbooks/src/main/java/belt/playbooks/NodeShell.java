@@ -37,7 +37,7 @@ final class NodeShell {
     private final RemoteProcess process;
     private volatile boolean ended;
 
-    private NodeShell(SshSession session, boolean asRoot) {
+    NodeShell(SshSession session, boolean asRoot) throws InterruptedException {
         RemoteCommand shell =
                 RemoteCommand.of("exec /bin/sh")
                         .within(FOREVER)
@@ -45,13 +45,6 @@ final class NodeShell {
                         .writing(stdout, stderr);
         process = session.start(asRoot ? shell.root() : shell);
         Thread.ofVirtual().name("shell-" + session.target().node()).start(this::watch);
-    }
-
-    static NodeShell open(SshSession session, boolean asRoot) throws InterruptedException {
-        if (asRoot) {
-            session.requireRoot();
-        }
-        return new NodeShell(session, asRoot);
     }
 
     private void watch() {

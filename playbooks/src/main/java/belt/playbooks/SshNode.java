@@ -123,7 +123,7 @@ final class SshNode implements NodeConnection {
         synchronized (shells) {
             NodeShell open = shells.get(asRoot);
             if (open == null || open.hasEnded()) {
-                open = NodeShell.open(session(), asRoot);
+                open = new NodeShell(session(), asRoot);
                 shells.put(asRoot, open);
             }
             return open;

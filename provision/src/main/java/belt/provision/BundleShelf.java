@@ -19,6 +19,6 @@ public final class BundleShelf {
             return;
         }
         // an upload is renamed to its path after its checksum was verified
-        session.upload(Upload.of(bundle.archive(), file).mode(0600).verified(bundle.sha256()));
+        session.upload(Upload.of(bundle.archive(), bundle.sha256(), file).mode(0600));
     }
 }

@@ -2,8 +2,8 @@ package belt.cli.hosts;
 
 import belt.provision.NodePaths;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -11,9 +11,7 @@ import java.util.regex.Pattern;
 
 /// Does to a {@link Host} what belt's scripts do to a machine. It knows each by a line of its text, and fails on any other, so that
 /// a new script is noticed. The scripts themselves are tested on real machines.
-///
-/// @param home where the login account's uploads arrive
-record HostShell(Host host, Path home, ChangeGate gate) {
+record HostShell(Host host, ChangeGate gate) {
     private static final int NOT_FOUND = 127;
     private static final int NOTHING_NEWER = 9;
 
@@ -25,9 +23,12 @@ record HostShell(Host host, Path home, ChangeGate gate) {
     /// belt is shut out or the host is off: the connection is to be closed.
     static final class ShutOut extends IOException {}
 
-    Result run(String script) throws IOException {
+    Result run(String script, InputStream in) throws IOException {
         if (!host.isOn()) {
             throw new ShutOut();
+        }
+        if (script.startsWith("to=")) {
+            return receive(script, new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }
         if (script.startsWith("LOGIN=")) {
             return new Result(
@@ -59,9 +60,6 @@ record HostShell(Host host, Path home, ChangeGate gate) {
     }
 
     private Result step(String script) throws IOException {
-        if (script.contains("install -o root")) {
-            return settle(script);
-        }
         if (script.contains("tar -xzf")) {
             return unpack(word("v=(\\S+)", script), word("echo (\\w{64})", script));
         }
@@ -104,13 +102,9 @@ record HostShell(Host host, Path home, ChangeGate gate) {
         host.remove(NodePaths.ENGINE_CONFIG_NEXT);
     }
 
-    /// The last step of an upload moves the file from the home folder to its place.
-    private Result settle(String script) throws IOException {
-        Path arrived = home.resolve(word("-m \\d+ /*(\\S+) ", script));
-        String path = word("mv -f \"\\$t\" (\\S+)", script);
-        var file =
-                new Host.File(word("-m 0*(\\d+) ", script), Optional.of(Files.readString(arrived)));
-        Files.delete(arrived);
+    private Result receive(String script, String content) throws ShutOut {
+        String path = word("to=(\\S+)", script);
+        var file = new Host.File(word("mode=0*(\\d+)", script), Optional.of(content));
         String name = path.startsWith(NodePaths.BUNDLES) ? "the bundle" : path;
         return change("write " + name, () -> host.write(path, file));
     }

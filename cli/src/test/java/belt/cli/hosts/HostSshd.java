@@ -6,15 +6,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.apache.sshd.common.file.virtualfs.VirtualFileSystemFactory;
 import org.apache.sshd.common.kex.BuiltinDHFactories;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.common.session.Session;
@@ -27,7 +24,6 @@ import org.apache.sshd.server.ServerBuilder;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.command.Command;
-import org.apache.sshd.sftp.server.SftpSubsystemFactory;
 
 /// One SSH server for all hosts, on the address of each. It takes every key, and gives belt's scripts to the host's {@link HostShell}.
 /// A host that accepts no logins closes the connection.
@@ -35,12 +31,10 @@ final class HostSshd implements AutoCloseable {
     private final SshServer server = SshServer.setUpDefaultServer();
     private final Map<String, HostShell> shells = new HashMap<>();
 
-    /// @param folder for the home folders
-    HostSshd(List<Host> hosts, Path folder, int port, ChangeGate gate)
+    HostSshd(List<Host> hosts, int port, ChangeGate gate)
             throws IOException, GeneralSecurityException {
         for (Host host : hosts) {
-            Path home = Files.createDirectories(folder.resolve(host.name()));
-            shells.put(host.address(), new HostShell(host, home, gate));
+            shells.put(host.address(), new HostShell(host, gate));
         }
         server.setHost(String.join(",", shells.keySet()));
         server.setPort(port);
@@ -61,14 +55,6 @@ final class HostSshd implements AutoCloseable {
                     }
                 });
         server.setCommandFactory((channel, line) -> new Script(shell(channel.getSession()), line));
-        server.setSubsystemFactories(List.of(new SftpSubsystemFactory()));
-        server.setFileSystemFactory(
-                new VirtualFileSystemFactory() {
-                    @Override
-                    public Path getUserHomeDir(SessionContext session) {
-                        return shell(session).home();
-                    }
-                });
         server.start();
     }
 
@@ -82,10 +68,11 @@ final class HostSshd implements AutoCloseable {
         server.stop(true);
     }
 
-    /// One command line: `exec sudo -n -- /bin/sh -c SCRIPT`, where the script's first line prints a mark and the process id.
+    /// One command line. Its last word is a script with the escapes of `printf %b`, whose first line prints a mark and the process id.
     private static final class Script implements Command {
         private final HostShell shell;
         private final String line;
+        private InputStream in = InputStream.nullInputStream();
         private OutputStream out = OutputStream.nullOutputStream();
         private OutputStream err = OutputStream.nullOutputStream();
         private ExitCallback exit = (_, _, _) -> {};
@@ -110,11 +97,19 @@ final class HostSshd implements AutoCloseable {
 
         private void answer() throws IOException {
             String[] parts =
-                    ShellWords.split(line, IllegalArgumentException::new).getLast().split("\n", 2);
-            write(out, parts[0].substring("echo ".length()).replace("$$", "4242") + "\n");
+                    ShellWords.split(line, IllegalArgumentException::new)
+                            .getLast()
+                            .replace("\\0", "\\")
+                            .translateEscapes()
+                            .split("\n", 2);
+            write(
+                    out,
+                    parts[0].substring("echo ".length(), parts[0].indexOf(';'))
+                                    .replace("$$", "4242")
+                            + "\n");
             HostShell.Result result;
             try {
-                result = shell.run(parts[1].strip());
+                result = shell.run(parts[1].strip(), in);
             } catch (RuntimeException e) { // the failure of the step shows it
                 result = new HostShell.Result(70, e.toString());
             }
@@ -131,7 +126,9 @@ final class HostSshd implements AutoCloseable {
         public void destroy(ChannelSession channel) {} // as on a machine, a script goes on
 
         @Override
-        public void setInputStream(InputStream stream) {}
+        public void setInputStream(InputStream stream) {
+            in = stream;
+        }
 
         @Override
         public void setOutputStream(OutputStream stream) {

@@ -7,7 +7,6 @@ import belt.daemon.testkit.TestNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,13 +23,12 @@ public final class Hosts implements AutoCloseable {
     private final HostSshd sshd;
     private final HostPower power;
 
-    /// @param folder for what is sent to them
-    public Hosts(Path folder, int count) throws IOException, GeneralSecurityException {
+    public Hosts(int count) throws IOException, GeneralSecurityException {
         for (int number = 1; number <= count; number++) {
             TestNode node = nodes.machine("node" + number, "127.99.0." + number);
             hosts.add(new Host(node.name(), node.address(), new Beltd(nodes, node)));
         }
-        this.sshd = new HostSshd(hosts, folder, sshPort, gate);
+        this.sshd = new HostSshd(hosts, sshPort, gate);
         this.power = new HostPower(this::require, gate);
     }
 

@@ -1,6 +1,7 @@
 package belt.farm;
 
 import belt.core.Secret;
+import belt.core.ShellWords;
 import belt.simulator.NodeTls;
 import belt.simulator.PreparedNodes;
 import belt.simulator.SimulationFailed;
@@ -13,7 +14,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.MessageDigest;
@@ -29,9 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.sshd.common.file.virtualfs.VirtualFileSystemFactory;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
-import org.apache.sshd.common.session.SessionContext;
 import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.Environment;
 import org.apache.sshd.server.ExitCallback;
@@ -39,7 +37,6 @@ import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.command.Command;
 import org.apache.sshd.server.session.ServerSession;
-import org.apache.sshd.sftp.server.SftpSubsystemFactory;
 import org.jspecify.annotations.Nullable;
 
 /// Thousands of machines for `dev/bench/farm`: one SSH server with an address of 127.0.0.0/8 for each. A machine runs no
@@ -65,7 +62,6 @@ final class SshFarm {
     private static final Pattern MARK = Pattern.compile("echo (belt-pid:\\w+:)\\$\\$");
     private static final AtomicLong PIDS = new AtomicLong(1000);
 
-    private final Path folder;
     private final int port;
     private final Map<String, Machine> machines = new ConcurrentHashMap<>();
     private final Map<String, AtomicLong> counts = new ConcurrentHashMap<>();
@@ -73,8 +69,8 @@ final class SshFarm {
 
     private final PreparedNodes nodes;
 
-    private SshFarm(Path folder, int port, PreparedNodes nodes) {
-        this.folder = folder;
+    private SshFarm(int port, PreparedNodes nodes) {
+
         this.port = port;
         this.nodes = nodes;
     }
@@ -87,7 +83,7 @@ final class SshFarm {
         Path beltd = Path.of(System.getProperty("belt.beltd", "missing"));
         var nodes = new PreparedNodes(folder, beltd, Integer.parseInt(args[2]));
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(nodes::endManagers));
-        new SshFarm(folder, Integer.parseInt(args[1]), nodes).run(Integer.parseInt(args[3]));
+        new SshFarm(Integer.parseInt(args[1]), nodes).run(Integer.parseInt(args[3]));
         System.exit(0); // the library's threads go on
     }
 
@@ -145,14 +141,6 @@ final class SshFarm {
                 (_, _, session) -> !fails(machine(session), Fault.REFUSES_THE_KEY));
         server.setCommandFactory(
                 (channel, line) -> new Answer(machine(channel.getServerSession()), line));
-        server.setSubsystemFactories(List.of(new SftpSubsystemFactory()));
-        server.setFileSystemFactory(
-                new VirtualFileSystemFactory() {
-                    @Override
-                    public Path getUserHomeDir(SessionContext session) throws IOException {
-                        return Files.createDirectories(machine((ServerSession) session).home);
-                    }
-                });
         server.start();
         return server;
     }
@@ -173,7 +161,7 @@ final class SshFarm {
     /// What belt's scripts have made of a machine.
     private final class Machine {
         private final @Nullable Fault fault;
-        private final Path home;
+        private final String address;
         private final Map<String, String> files =
                 new ConcurrentHashMap<>(); // path → mode, digest, content
         private final Map<String, String> kernel = new ConcurrentHashMap<>();
@@ -186,7 +174,7 @@ final class SshFarm {
 
         Machine(String address, @Nullable Fault fault) {
             this.fault = fault;
-            this.home = folder.resolve(address);
+            this.address = address;
             files.put("/bin/tar", "755 x");
             files.put("/etc/sysctl.d", "755");
         }
@@ -264,15 +252,10 @@ final class SshFarm {
             text.append(key).append('\t').append(value).append('\n');
         }
 
-        /// The last step of an upload: `install -o root -g root -m MODE FILE "$t" …; mv -f "$t" PATH`.
-        void settle(String script) throws Exception {
-            String mode = word("-m 0*(\\d+) ", script).orElseThrow();
-            Path file =
-                    home.resolve(
-                            word("install [^\\n]*-m \\d+ '?/*([^ ']+)'? ", script).orElseThrow());
-            String path = word("mv -f \"\\$t\" '?([^ ']+)'?", script).orElseThrow();
-            byte[] content = Files.readAllBytes(file);
-            Files.delete(file);
+        /// An upload.
+        void receive(String script, byte[] content) throws Exception {
+            String mode = word("mode=0*(\\d+)", script).orElseThrow();
+            String path = word("to='?([^'\\n]+)", script).orElseThrow();
             boolean small = content.length < 100_000;
             String digest =
                     HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
@@ -292,7 +275,7 @@ final class SshFarm {
                             text("/etc/belt/tls/ca.pem"),
                             text("/etc/belt/tls/server.pem"),
                             Secret.of(text("/etc/belt/tls/server-key.pem")));
-            String address = String.valueOf(home.getFileName());
+
             if (address.equals(address(0))) {
                 nodes.startManager(name, address, tls);
             } else {
@@ -305,7 +288,8 @@ final class SshFarm {
         }
 
         /// @return the exit code
-        int run(String script, StringBuilder out, StringBuilder err) throws Exception {
+        int run(String script, InputStream in, StringBuilder out, StringBuilder err)
+                throws Exception {
             if (script.contains("say arch")) {
                 out.append(facts(script));
             } else if (script.contains("objection()")) {
@@ -316,12 +300,12 @@ final class SshFarm {
                 } else if (fails(this, Fault.HAS_A_READ_ONLY_ETC)) {
                     out.append("/etc: Read-only file system\n");
                 }
-            } else if (script.contains("install -o root")) {
+            } else if (script.startsWith("to=")) {
                 if (fails(this, Fault.HAS_A_READ_ONLY_ETC) && script.contains("/etc/")) {
-                    err.append("install: cannot create regular file\n");
+                    err.append("sh: cannot create: Read-only file system\n");
                     return 1;
                 }
-                settle(script);
+                receive(script, in.readAllBytes());
             } else if (script.contains("hostname \"$n\"")) {
                 name = word("n='?([\\w-]+)", script).orElseThrow();
             } else if (script.contains("apt-get")) {
@@ -393,8 +377,12 @@ final class SshFarm {
                     exit.onExit(1);
                     return;
                 }
-                // the shell's words, as belt quotes them
-                String script = line.replace("'\\''", "'");
+                // the last word, with the escapes of printf %b
+                String script =
+                        ShellWords.split(line, IllegalArgumentException::new)
+                                .getLast()
+                                .replace("\\0", "\\")
+                                .translateEscapes();
                 Matcher mark = MARK.matcher(script);
                 if (mark.find()) {
                     out.write(
@@ -402,7 +390,6 @@ final class SshFarm {
                                     .getBytes(StandardCharsets.UTF_8));
                     out.flush();
                     script = script.substring(script.indexOf('\n', mark.end()) + 1);
-                    script = script.substring(0, Math.max(0, script.length() - 1));
                 }
                 if (script.contains("say arch") && fails(machine, Fault.BREAKS_OFF)) {
                     channel.getServerSession().close(true);
@@ -416,7 +403,7 @@ final class SshFarm {
                 }
                 var text = new StringBuilder();
                 var errors = new StringBuilder();
-                int code = machine.run(script, text, errors);
+                int code = machine.run(script, in, text, errors);
                 out.write(text.toString().getBytes(StandardCharsets.UTF_8));
                 out.flush();
                 err.write(errors.toString().getBytes(StandardCharsets.UTF_8));
@@ -424,7 +411,7 @@ final class SshFarm {
                 exit.onExit(code);
             } catch (Exception e) {
                 System.err.println(
-                        machine.home.getFileName()
+                        machine.address
                                 + ": "
                                 + e
                                 + " at "

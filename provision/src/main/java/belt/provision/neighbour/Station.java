@@ -33,7 +33,8 @@ final class Station implements AutoCloseable {
     private boolean listening;
     private boolean over;
 
-    private Station(Neighbours neighbours, SshSession session, String address, NodeBundle bundle) {
+    private Station(Neighbours neighbours, SshSession session, String address, NodeBundle bundle)
+            throws InterruptedException {
         this.neighbours = neighbours;
         this.session = session;
         this.neighbour = new Neighbour(address, RandomId.next() + RandomId.next());
@@ -62,7 +63,7 @@ final class Station implements AutoCloseable {
             throws InterruptedException {
         SshSession own = client.connect(receiver.target());
         try {
-            own.requireRoot();
+
             var station = new Station(neighbours, own, address, bundle);
             station.awaitOpen();
             return station;

@@ -15,7 +15,7 @@ public final class CommandWatchdog {
     /// The time between two checks.
     public static final Duration LOOK = Duration.ofMillis(100);
 
-    private static final Duration TELL = Duration.ofSeconds(30);
+    static final Duration TELL = Duration.ofSeconds(30);
 
     private final String node;
     private final RemoteCommand command;

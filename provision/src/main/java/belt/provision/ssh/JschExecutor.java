@@ -1,12 +1,22 @@
 package belt.provision.ssh;
 
 import belt.core.BeltException;
+import belt.core.Deadline;
+import com.jcraft.jsch.Channel;
+import com.jcraft.jsch.JSchException;
+import com.jcraft.jsch.Session;
+import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /// Runs JSch's calls on threads that are never interrupted. An interrupt during a call leaves a channel half-open and
 /// its command running; on a virtual thread that is writing, it even closes the whole connection.
 final class JschExecutor {
+    /// Longer than a silent connection lasts: while sshd lives, it answers.
+    private static final Duration OPENING = Duration.ofMinutes(1);
+
+    private static final Duration LOOK = Duration.ofMillis(200);
+
     private JschExecutor() {}
 
     /// Work that only throws belt's own exceptions.
@@ -43,6 +53,27 @@ final class JschExecutor {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /// Opens a command's channel. JSch waits for that on the channel's monitor, and would sleep through the connection's end.
+    static void connect(Session connection, Channel channel) throws JSchException {
+        Thread waker = Thread.ofVirtual().start(() -> wakeAtEnd(connection, channel));
+        try {
+            channel.connect((int) OPENING.toMillis());
+        } finally {
+            waker.interrupt();
+        }
+    }
+
+    private static void wakeAtEnd(Session connection, Channel channel) {
+        try {
+            Deadline.in(OPENING).await(LOOK, () -> !connection.isConnected());
+            synchronized (channel) {
+                channel.notifyAll();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt(); // it is open
         }
     }
 }

@@ -8,10 +8,10 @@ import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// The standard output of a remote command after its first line, which belt's wrapper prints and which contains the
-/// process id. Output of a login shell's start-up files before it is kept separately.
+/// An output of a remote command after its first line, which belt's wrapper prints and which contains the
+/// process id. Output of a login shell's start-up files and of sudo before it is kept separately.
 final class MarkedOutput extends OutputStream {
-    private static final int LONGEST_PREFACE = 64 * 1024;
+    private static final int LONGEST_PREFACE = 16 * 1024;
 
     private final byte[] mark;
     private final OutputStream out;
@@ -51,6 +51,14 @@ final class MarkedOutput extends OutputStream {
         return preface.toString(StandardCharsets.UTF_8);
     }
 
+    /// Passes on what came if no mark did: it says why.
+    void passUnmarked() throws IOException {
+        if (preface.size() > 0) {
+            preface.writeTo(out);
+            out.flush();
+        }
+    }
+
     /// @return whether the command closed its output in that time
     boolean awaitEnd(long millis) throws InterruptedException {
         return ended.await(millis, TimeUnit.MILLISECONDS);
@@ -70,7 +78,11 @@ final class MarkedOutput extends OutputStream {
             if (bytes[from - 1] == '\n') {
                 look();
             }
-            passing = passing || preface.size() > LONGEST_PREFACE;
+            if (preface.size() > LONGEST_PREFACE) {
+                byte[] all = preface.toByteArray();
+                preface.reset();
+                preface.write(all, all.length / 2, all.length - all.length / 2);
+            }
         }
         if (from < end) {
             out.write(bytes, from, end - from);
@@ -93,10 +105,12 @@ final class MarkedOutput extends OutputStream {
     private void look() {
         String text = preface.toString(StandardCharsets.ISO_8859_1);
         int at = text.lastIndexOf(new String(mark, StandardCharsets.ISO_8859_1));
-        if (at < 0) {
-            return;
+        String number = at < 0 ? "" : text.substring(at + mark.length).strip();
+        if (!number.matches("\\d{1,10}")) {
+            return; // a shell that traces, or sudo when it refuses, repeats the command with its
+            // mark
         }
-        pid = Long.parseLong(text.substring(at + mark.length).strip());
+        pid = Long.parseLong(number);
         preface.reset();
         passing = true;
         onBegin.run();

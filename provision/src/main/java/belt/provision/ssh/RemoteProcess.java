@@ -2,17 +2,19 @@ package belt.provision.ssh;
 
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.RandomId;
 import belt.core.Secret;
-import belt.core.ShellWords;
 import com.jcraft.jsch.ChannelExec;
 import com.jcraft.jsch.JSchException;
+import com.jcraft.jsch.Session;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -21,111 +23,110 @@ import org.jspecify.annotations.Nullable;
 /// process group.
 public final class RemoteProcess implements AutoCloseable {
     private static final int CAPTURE = 16 * 1024 * 1024;
-    private static final Duration CLOSE_WAIT = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(5);
     private static final Map<String, Integer> SIGNALS =
             Map.of("HUP", 1, "INT", 2, "QUIT", 3, "ABRT", 6, "KILL", 9, "SEGV", 11, "TERM", 15);
+
+    /// Ends the process group of `$p`. sshd starts a command without a terminal in its own session, so in its own group; so
+    /// does sudo in its own terminal. If the leader has ended, its number remains valid. `kill -NAME -GROUP` without `--` is
+    /// the only form that dash, bash and busybox all support. A zombie counts as ended.
+    private static final String END =
+            """
+            g=$(sed 's/.*) //' /proc/$p/stat 2>/dev/null | cut -d' ' -f3)
+            g=${g:-$p}
+            [ $g -gt 1 ] || exit 0
+            kill -TERM -$g 2>/dev/null
+            i=0
+            while [ $i -lt 20 ]; do
+                case "$(sed 's/.*) //' /proc/$p/stat 2>/dev/null)" in ''|Z*) break;; esac
+                sleep 0.1; i=$((i+1))
+            done
+            kill -KILL -$g 2>/dev/null
+            exit 0
+            """;
 
     private final SshSession session;
     private final RemoteCommand command;
     private final ChannelExec channel;
     private final MarkedOutput output;
-    private final @Nullable BoundedCapture stdout;
-    private final @Nullable BoundedCapture stderr;
-    private final @Nullable SudoDialog sudo;
-    private final OutputStream errors;
+    private final MarkedOutput errors;
+    private final BoundedCapture stdout = new BoundedCapture(CAPTURE);
+    private final BoundedCapture stderr = new BoundedCapture(CAPTURE);
+    private final @Nullable Sudo sudo;
+    private final @Nullable SudoDialog dialog;
     private final CommandWatchdog watchdog;
+    private final String mark = "belt-pid:" + RandomId.next() + ":";
     private final long began = System.nanoTime();
+    private boolean endsAnother;
 
     private RemoteProcess(
-            SshSession session,
-            RemoteCommand command,
-            ChannelExec channel,
-            MarkedOutput output,
-            @Nullable BoundedCapture stdout,
-            @Nullable BoundedCapture stderr,
-            @Nullable SudoDialog sudo,
-            OutputStream errors,
-            CommandWatchdog watchdog) {
-        this.watchdog = watchdog;
+            SshSession session, RemoteCommand command, ChannelExec channel, @Nullable Sudo sudo) {
         this.session = session;
         this.command = command;
         this.channel = channel;
-        this.output = output;
-        this.stdout = stdout;
-        this.stderr = stderr;
         this.sudo = sudo;
-        this.errors = errors;
-    }
-
-    static RemoteProcess start(SshSession session, RemoteCommand command) {
-        return start(session, command, session.sudoPassword());
-    }
-
-    /// @param password for sudo, if the command needs it; null if sudo needs none
-    static RemoteProcess start(
-            SshSession session, RemoteCommand command, @Nullable Secret password) {
-        return JschExecutor.call(() -> open(session, command, password));
-    }
-
-    private static RemoteProcess open(
-            SshSession session, RemoteCommand command, @Nullable Secret password) {
-        boolean asRoot = command.asRoot() && !session.target().isRoot();
-        SudoDialog dialog = asRoot && password != null ? new SudoDialog(password) : null;
-        var wrapper = Wrapper.of(command.script(), asRoot, dialog);
-        RemoteCommand.Sinks sinks = command.sinks();
-        BoundedCapture out = sinks == null ? new BoundedCapture(CAPTURE) : null;
-        BoundedCapture err = sinks == null ? new BoundedCapture(CAPTURE) : null;
-        CommandWatchdog watchdog = session.watchdog(command);
-        var output =
+        Secret password = sudo == null ? null : sudo.password();
+        this.dialog = password == null ? null : new SudoDialog(password);
+        this.watchdog = session.watchdog(command);
+        RemoteCommand.Sinks sinks =
+                Objects.requireNonNullElse(
+                        command.sinks(), new RemoteCommand.Sinks(stdout, stderr));
+        this.output =
                 new MarkedOutput(
-                        wrapper.mark(),
-                        watchdog.watch(out == null ? sinks(sinks).stdout() : out),
+                        mark,
+                        watchdog.watch(sinks.stdout()),
                         dialog == null ? () -> {} : dialog::over);
-        ChannelExec channel;
-        try {
-            channel = (ChannelExec) session.jsch().openChannel("exec");
-        } catch (JSchException e) {
-            throw session.lost("cannot start a command", e);
-        }
-        OutputStream sink = watchdog.watch(err == null ? sinks(sinks).stderr() : err);
-        OutputStream errors = dialog == null ? sink : dialog.errors(sink);
-        var process =
-                new RemoteProcess(
-                        session, command, channel, output, out, err, dialog, errors, watchdog);
-        try {
-            channel.setCommand(wrapper.commandLine());
-            channel.setOutputStream(output);
-            channel.setErrStream(errors, false);
-            InputStream in = dialog == null ? command.stdin() : dialog.input(command.stdin());
-            if (in != null) {
-                channel.setInputStream(watchdog.watch(in));
-            }
-            // opened before connect(): JSch sends no end of file for a stream that was never set
-            OutputStream stdin = in == null ? channel.getOutputStream() : null;
-            channel.connect(SshSession.CHANNEL_MILLIS);
-            if (stdin != null) {
-                stdin.close();
-            }
-        } catch (JSchException | IOException e) {
-            if (!process.hasEnded()) {
+        this.errors = new MarkedOutput(mark, watchdog.watch(sinks.stderr()));
+    }
+
+    /// @param connection one of the session's
+    /// @param sudo null to run it as the login account
+    /// @return empty if sshd allows no further command on this connection; the command's streams are untouched then
+    static Optional<RemoteProcess> start(
+            SshSession session, Session connection, RemoteCommand command, @Nullable Sudo sudo) {
+        return JschExecutor.call(() -> {
+            try {
+                var channel = (ChannelExec) connection.openChannel("exec");
+                var process = new RemoteProcess(session, command, channel, sudo);
+                return process.open(connection) ? Optional.of(process) : Optional.empty();
+            } catch (JSchException | IOException e) {
                 throw session.lost("cannot start a command", e);
             }
+        });
+    }
+
+    /// @return false if sshd refuses the channel
+    private boolean open(Session connection) throws JSchException, IOException {
+        String script = "echo " + mark + "$$; echo " + mark + "$$ >&2\n" + command.script();
+        channel.setCommand(
+                sudo == null ? LoginLine.of(List.of(), script) : sudo.line(script, dialog));
+        channel.setOutputStream(output);
+        channel.setErrStream(dialog == null ? errors : dialog.errors(errors), false);
+        InputStream in = dialog == null ? command.stdin() : dialog.input(command.stdin());
+        if (in != null) {
+            channel.setInputStream(watchdog.watch(in));
         }
-        return process;
+        // opened before connect(): JSch sends no end of file for a stream that was never set
+        OutputStream stdin = in == null ? channel.getOutputStream() : null;
+        try {
+            JschExecutor.connect(connection, channel);
+        } catch (JSchException e) {
+            if (!hasEnded()) {
+                throw e;
+            }
+            // JSch keeps the reason of a refusal where it keeps an exit code
+            return e.getCause() != null || output.started();
+        }
+        if (stdin != null) {
+            stdin.close();
+        }
+        return true;
     }
 
     /// Whether the machine has reported the command's end. JSch's `start` fails with a null pointer if a command ends
     /// while it still starts a thread for its input: then there was nothing left to start.
     private boolean hasEnded() {
         return channel.getExitStatus() >= 0 || channel.getExitSignal() != null;
-    }
-
-    private static RemoteCommand.Sinks sinks(RemoteCommand.@Nullable Sinks sinks) {
-        if (sinks == null) {
-            throw new BeltException.Bug("a command has neither sinks nor captures");
-        }
-        return sinks;
     }
 
     /// Waits for the command's end.
@@ -154,35 +155,23 @@ public final class RemoteProcess implements AutoCloseable {
         if (status < 0 && signal == null) {
             throw session.lost("the connection broke while a command ran", null);
         }
-        closeErrors();
-        String said = stderr == null ? "" : stderr.text();
-        if (command.asRoot() && !output.started() && status != 0) {
-            boolean rejected = sudo != null && sudo.isRejected();
-            throw rejected ? session.sudoPasswordRejected() : session.sudoRefused(said);
+        if (sudo != null && !output.started() && status != 0) {
+            if (dialog != null && dialog.isRejected()) {
+                throw RootAccess.passwordRejected(session.target());
+            }
+            if (!sudo.trial()) {
+                throw RootAccess.refused(session.target(), errors.preface());
+            }
         }
-        String printed = stdout == null ? "" : output.started() ? stdout.text() : output.preface();
+        try {
+            output.passUnmarked();
+            errors.passUnmarked();
+        } catch (IOException e) {
+            session.logger().debug("{}: the receiver of output failed", session.target().node(), e);
+        }
         int code = status >= 0 ? status : 128 + SIGNALS.getOrDefault(signal, 0);
         Duration took = Duration.ofNanos(System.nanoTime() - began);
-        return new ExecResult(code, signal, printed, said, took);
-    }
-
-    private void closeErrors() {
-        try {
-            errors.close();
-        } catch (IOException e) {
-            session.logger().debug("{}: the receiver of errors failed", session.target().node(), e);
-        }
-    }
-
-    /// Sends a signal to the command's whole process group.
-    ///
-    /// @param name without SIG, for example `HUP`
-    public void signal(String name) throws InterruptedException {
-        OptionalLong pid = output.pid(CLOSE_WAIT.toMillis());
-        if (pid.isPresent()) {
-            String script = Wrapper.signal(pid.getAsLong(), name.toUpperCase(Locale.ROOT));
-            session.runBeside(command.asRoot(), script);
-        }
+        return new ExecResult(code, signal, stdout.text(), stderr.text(), took);
     }
 
     /// Ends the command if it still runs, first by SIGTERM, after two seconds by force.
@@ -201,64 +190,22 @@ public final class RemoteProcess implements AutoCloseable {
 
     private void end() throws InterruptedException {
         try {
-            if (!channel.isClosed() && session.isConnected()) {
+            if (!endsAnother && !channel.isClosed() && session.isConnected()) {
                 OptionalLong pid = output.pid(1_000);
                 if (pid.isPresent()) {
-                    session.runBeside(command.asRoot(), Wrapper.end(pid.getAsLong()));
+                    var kill =
+                            RemoteCommand.of("p=" + pid.getAsLong() + "\n" + END)
+                                    .to("end a command");
+                    try (RemoteProcess killing = session.start(kill, sudo)) {
+                        killing.endsAnother = true;
+                        killing.await();
+                    }
                 }
             }
         } catch (BeltException e) {
             session.logger().warn("{}: {}", session.target().node(), e.getMessage());
         } finally {
             channel.disconnect();
-        }
-    }
-
-    /// The command line around a script.
-    ///
-    /// @param mark the prefix of the first output line
-    /// @param commandLine for the account's login shell, whichever it is
-    private record Wrapper(String mark, String commandLine) {
-        /// @param dialog answers sudo's question; null if it must not ask
-        static Wrapper of(String script, boolean sudo, @Nullable SudoDialog dialog) {
-            String mark = "belt-pid:" + belt.core.RandomId.next() + ":";
-            String inner = "echo " + mark + "$$\n" + script;
-            var words = new java.util.ArrayList<String>(List.of("exec"));
-            if (dialog != null) {
-                // -k: with a remembered password sudo would not ask, and a wrong one would pass
-                words.addAll(List.of("sudo", "-k", "-S", "-p", dialog.question(), "--"));
-            } else if (sudo) {
-                words.addAll(List.of("sudo", "-n", "--"));
-            }
-            words.addAll(List.of("/bin/sh", "-c", inner));
-            return new Wrapper(mark, ShellWords.join(words));
-        }
-
-        /// sshd starts a command without a terminal in its own session, so in its own process group; so does sudo in
-        /// its own terminal. `kill -NAME -GROUP` without `--` is the only form that dash, bash and busybox all support.
-        /// A zombie counts as ended.
-        static String end(long pid) {
-            return group(pid)
-                    + "kill -TERM -$g 2>/dev/null\n"
-                    + "i=0\n"
-                    + "while [ $i -lt 20 ]; do\n"
-                    + "  case \"$(sed 's/.*) //' /proc/$p/stat 2>/dev/null)\" in ''|Z*) break;; esac\n"
-                    + "  sleep 0.1; i=$((i+1))\n"
-                    + "done\n"
-                    + "kill -KILL -$g 2>/dev/null\n"
-                    + "exit 0";
-        }
-
-        static String signal(long pid, String name) {
-            return group(pid) + "kill -" + name + " -$g";
-        }
-
-        private static String group(long pid) {
-            return "p="
-                    + pid
-                    + "\ng=$(sed 's/.*) //' /proc/$p/stat 2>/dev/null | cut -d' ' -f3)\n"
-                    + "g=${g:-$p}\n" // the group's leader has ended, but its number remains valid
-                    + "[ $g -gt 1 ] || exit 0\n";
         }
     }
 }

@@ -51,7 +51,7 @@ public final class RemoteTerminal implements AutoCloseable {
             }
             channel.setInputStream(in, true);
             channel.setOutputStream(new Shown(out, ended));
-            channel.connect(SshSession.CHANNEL_MILLIS);
+            JschExecutor.connect(session.jsch(), channel);
             return new RemoteTerminal(session, channel, ended);
         } catch (JSchException e) {
             throw session.lost("cannot open a terminal", e);

@@ -1,5 +1,6 @@
 package belt.provision.ssh;
 
+import belt.core.Backoff;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.StopRequest;
@@ -48,6 +49,7 @@ public final class SshClient {
     private static final Duration PENALTY = Duration.ofSeconds(5);
 
     private static final int QUICK_REFUSALS = 2;
+    private static final String BUSY = "sshd is busy with other logins (MaxStartups)";
 
     /// @param identities the identities to try, in this order
     /// @param knownHosts the pinned host keys
@@ -142,6 +144,21 @@ public final class SshClient {
         }
     }
 
+    /// A further connection to a machine that has one: sshd drops some while others log in.
+    private SshSession again(SshTarget target) throws InterruptedException {
+        Deadline deadline = Deadline.in(Patience.LEAST);
+        var backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+        while (true) {
+            try {
+                return connectThroughJumps(target);
+            } catch (BeltException.Unreachable e) {
+                if (e.code() != SshProblem.NO_BANNER || !deadline.pause(backoff.next())) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     /// Connects as soon as the machine accepts commands as root, and retries while that may still change: it has no
     /// address, boots, or does not have the key yet. A changed host key or a missing privilege fails immediately.
     ///
@@ -226,11 +243,38 @@ public final class SshClient {
         };
     }
 
-    /// JSch has blocking calls that an interrupt does not always end, and no time-out behind a bastion: so the attempt
-    /// runs on its own thread, which can be abandoned by closing its session.
+    /// An sshd that says it is busy with other logins is asked again.
     private SshSession attempt(SshTarget target, JumpHosts.@Nullable Lease jump)
             throws InterruptedException {
-        var connectProgress = new ConnectProgress(settings.connectTimeout());
+        Patience patience = settings.patience();
+        Deadline deadline = Deadline.in(patience.timeout());
+        Deadline tell = Deadline.in(settings.connectTimeout());
+        var backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+        while (true) {
+            var connectProgress = new ConnectProgress(settings.connectTimeout());
+            try {
+                return attempt(target, jump, connectProgress);
+            } catch (BeltException.Unreachable e) {
+                if (!connectProgress.busy()) {
+                    throw e;
+                }
+                if (!deadline.pause(backoff.next())) {
+                    throw e.withDetail(BUSY);
+                }
+            }
+            patience.stop().check();
+            if (tell.passed()) {
+                patience.onSlow().accept(target.node() + ": still waiting to log in: " + BUSY);
+                tell = Deadline.in(CommandWatchdog.TELL);
+            }
+        }
+    }
+
+    /// JSch has blocking calls that an interrupt does not always end, and no time-out behind a bastion: so the attempt
+    /// runs on its own thread, which can be abandoned by closing its session.
+    private SshSession attempt(
+            SshTarget target, JumpHosts.@Nullable Lease jump, ConnectProgress connectProgress)
+            throws InterruptedException {
         var keys =
                 new PinnedHostKeys(
                         target, settings.knownHosts(), settings.firstContact(), connectProgress);
@@ -244,7 +288,8 @@ public final class SshClient {
         Thread worker = Thread.ofVirtual().name("ssh-connect-" + target.node()).start(task);
         try {
             awaitAttempt(target, task, connectProgress);
-            return new SshSession(session, target, jump, sudoPasswords, settings.patience());
+            return new SshSession(
+                    session, target, jump, sudoPasswords, settings.patience(), () -> again(target));
         } catch (ExecutionException | TimeoutException e) {
             session.disconnect();
             worker.interrupt();

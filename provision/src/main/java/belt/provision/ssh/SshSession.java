@@ -1,7 +1,6 @@
 package belt.provision.ssh;
 
 import belt.core.BeltException;
-import belt.core.Secret;
 import belt.provision.ssh.connect.SshProblem;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.ssh.key.SshPublicKey;
@@ -9,13 +8,13 @@ import com.jcraft.jsch.ChannelDirectTCPIP;
 import com.jcraft.jsch.HostKey;
 import com.jcraft.jsch.JSchException;
 import com.jcraft.jsch.Session;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,25 +31,23 @@ public final class SshSession implements AutoCloseable {
     private final SshTarget target;
     private final JumpHosts.@Nullable Lease jump;
     private final Semaphore channels = new Semaphore(CHANNELS);
-    private final SudoPasswords passwords;
+    private final RootAccess rootAccess;
+    private final SpareConnections spares;
     private final Patience patience;
 
-    /// Held while it is found out how commands become root.
-    private final ReentrantLock becoming = new ReentrantLock();
-
-    private volatile boolean root;
-    private volatile @Nullable Secret sudoPassword;
-
+    /// @param again logs in to the same machine once more
     SshSession(
             Session session,
             SshTarget target,
             JumpHosts.@Nullable Lease jump,
             SudoPasswords passwords,
-            Patience patience) {
+            Patience patience,
+            Reboot.Login again) {
         this.session = session;
         this.target = target;
         this.jump = jump;
-        this.passwords = passwords;
+        this.rootAccess = new RootAccess(this, passwords);
+        this.spares = new SpareConnections(again);
         this.patience = patience;
     }
 
@@ -83,7 +80,7 @@ public final class SshSession implements AutoCloseable {
             requireRoot();
         }
         channels.acquire();
-        try (RemoteProcess process = RemoteProcess.start(this, command)) {
+        try (RemoteProcess process = start(command)) {
             return process.await();
         } finally {
             channels.release();
@@ -106,8 +103,24 @@ public final class SshSession implements AutoCloseable {
     }
 
     /// Starts a command and returns immediately; the caller closes it. It does not count against the eight.
-    public RemoteProcess start(RemoteCommand command) {
-        return RemoteProcess.start(this, command);
+    public RemoteProcess start(RemoteCommand command) throws InterruptedException {
+        return start(command, command.asRoot() && !target.isRoot() ? rootAccess.require() : null);
+    }
+
+    /// @param sudo null to run it as the login account
+    RemoteProcess start(RemoteCommand command, @Nullable Sudo sudo) throws InterruptedException {
+        Function<Session, Optional<RemoteProcess>> on =
+                connection -> RemoteProcess.start(this, connection, command, sudo);
+        Optional<RemoteProcess> process = on.apply(session);
+        return (process.isPresent() ? process : spares.place(on))
+                .orElseThrow(() ->
+                        new BeltException.OperationFailed(
+                                        SshProblem.COMMAND_FAILED,
+                                        target.describe()
+                                                + ": sshd accepts the login of "
+                                                + target.user()
+                                                + ", but runs no command")
+                                .withDetail("MaxSessions in its sshd_config must be at least 1"));
     }
 
     /// Ensures that commands can run as root. If sudo needs a password, it is asked for or fetched now.
@@ -115,85 +128,16 @@ public final class SshSession implements AutoCloseable {
     /// @throws BeltException.Refused if the account is not root, and sudo does not exist, does not allow it, or does not
     ///     accept the password
     public void requireRoot() throws InterruptedException {
-        if (target.isRoot() || root) {
-            return;
+        if (!target.isRoot()) {
+            rootAccess.require();
         }
-        becoming.lockInterruptibly();
-        try {
-            if (!root) {
-                becomeRoot();
-                root = true;
-            }
-        } finally {
-            becoming.unlock();
-        }
-    }
-
-    private void becomeRoot() throws InterruptedException {
-        try {
-            trySudo(null);
-        } catch (BeltException.Refused e) {
-            if (!hasSudo()) {
-                throw noSudo();
-            }
-            Secret password = passwords.find(target, this::isRight).orElseThrow(() -> e);
-            trySudo(password);
-            sudoPassword = password;
-        }
-    }
-
-    /// Whether sudo accepts a password; also if it refuses the account afterwards, since another one would not help.
-    private boolean isRight(Secret password) {
-        try {
-            trySudo(password);
-            return true;
-        } catch (BeltException.Refused e) {
-            return e.code() != SshProblem.SUDO_PASSWORD;
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    private void trySudo(@Nullable Secret password) throws InterruptedException {
-        var command = RemoteCommand.of("true").root().to("become root");
-        try (RemoteProcess process = RemoteProcess.start(this, command, password)) {
-            ExecResult result = process.await();
-            if (!result.ok()) {
-                throw sudoRefused(result.stderr());
-            }
-        }
-    }
-
-    private boolean hasSudo() throws InterruptedException {
-        return runBeside(false, "command -v sudo").ok();
-    }
-
-    /// Null if sudo needs none.
-    @Nullable Secret sudoPassword() {
-        return sudoPassword;
     }
 
     /// Sends a file. It appears atomically under its name.
     ///
     /// @throws BeltException.OperationFailed if it cannot be written, or its checksum differs
     public void upload(Upload upload) throws InterruptedException {
-        channels.acquire();
-        try {
-            new Transfers(this).upload(upload);
-        } finally {
-            channels.release();
-        }
-    }
-
-    /// Fetches a file that the login account may read; written atomically.
-    public void download(String remote, Path local) throws InterruptedException {
-        channels.acquire();
-        try {
-            new Transfers(this).download(remote, local);
-        } finally {
-            channels.release();
-        }
+        new Transfer(this, upload).run();
     }
 
     /// Opens a terminal on the machine.
@@ -261,6 +205,7 @@ public final class SshSession implements AutoCloseable {
     /// Closes all channels of this connection, the connection itself, and that to its jump host if no other target uses it.
     @Override
     public void close() {
+        spares.close();
         session.disconnect();
         if (jump != null) {
             jump.close();
@@ -281,61 +226,11 @@ public final class SshSession implements AutoCloseable {
         return LOG;
     }
 
-    /// Runs a short command even if all channels are in use: sshd allows two more than belt uses.
-    ExecResult runBeside(boolean asRoot, String script) throws InterruptedException {
-        RemoteCommand command = asRoot ? RemoteCommand.of(script).root() : RemoteCommand.of(script);
-        try (RemoteProcess process = RemoteProcess.start(this, command)) {
-            return process.await();
-        }
-    }
-
     BeltException lost(String what, @Nullable Exception cause) {
         String message = target.describe() + ": " + what;
         return cause == null
                 ? new BeltException.Unreachable(SshProblem.CONNECTION_LOST, message)
                 : new BeltException.Unreachable(
                         SshProblem.CONNECTION_LOST, message + ": " + cause.getMessage(), cause);
-    }
-
-    BeltException sudoRefused(String errors) {
-        String evidence =
-                errors.lines()
-                        .filter(line -> !line.isBlank())
-                        .reduce((_, last) -> last)
-                        .map(line -> ": " + line.strip())
-                        .orElse("");
-        return new BeltException.Refused(
-                SshProblem.SUDO_REFUSED,
-                target.describe()
-                        + ": the account "
-                        + target.user()
-                        + " cannot become root"
-                        + evidence);
-    }
-
-    BeltException sudoPasswordRejected() {
-        return new BeltException.Refused(
-                SshProblem.SUDO_PASSWORD,
-                target.describe() + ": sudo does not accept the password of " + target.user());
-    }
-
-    private BeltException noSudo() {
-        return new BeltException.Refused(
-                SshProblem.SUDO_REFUSED,
-                target.describe()
-                        + ": the account "
-                        + target.user()
-                        + " cannot become root: sudo is not installed");
-    }
-
-    /// Maps a failed transfer to belt's failure.
-    BeltException transfer(String path, Exception cause) {
-        if (!isConnected() || cause instanceof IOException) {
-            return lost("the connection broke while " + path + " was sent", cause);
-        }
-        return new BeltException.OperationFailed(
-                SshProblem.TRANSFER_FAILED,
-                target.node() + ": cannot write " + path + ": " + cause.getMessage(),
-                cause);
     }
 }

@@ -2,7 +2,6 @@ package belt.provision.ssh;
 
 import belt.core.RandomId;
 import belt.core.Secret;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// so that it never becomes input of the command itself. A second question means that the first answer was wrong; it gets
 /// no answer. The lock guards the fields.
 final class SudoDialog {
-    private final String question = "belt-sudo:" + RandomId.next() + ":";
+    private final String shown = "belt-sudo%:" + RandomId.next() + ":";
     private final Secret password;
     private int asked;
     private int answered;
@@ -24,9 +23,9 @@ final class SudoDialog {
         this.password = password;
     }
 
-    /// The text with which sudo has to ask, `sudo -p`.
+    /// The text with which sudo has to ask, `sudo -p`. sudo prints `%%` as `%`, so a shell that traces its commands does not seem to ask.
     String question() {
-        return question;
+        return shown.replace("%", "%%");
     }
 
     /// The command itself has begun, or never will.
@@ -80,6 +79,9 @@ final class SudoDialog {
 
             @Override
             public int read(byte[] bytes, int offset, int length) throws IOException {
+                if (length == 0) {
+                    return 0;
+                }
                 if (!begun && !ended) {
                     byte[] line = next();
                     if (line != null) {
@@ -101,45 +103,31 @@ final class SudoDialog {
         };
     }
 
-    /// The command's standard error without sudo's question, and without what sudo printed in front of it. Closed at the
-    /// command's end, or what sudo said last is missing.
+    /// The same stream, searched for sudo's question.
     OutputStream errors(OutputStream own) {
         return new NonClosingStream(own) {
-            private final ByteArrayOutputStream held = new ByteArrayOutputStream();
+            private String last = "";
 
             @Override
-            public synchronized void write(int b) throws IOException {
+            public void write(int b) throws IOException {
                 write(new byte[] {(byte) b}, 0, 1);
             }
 
             @Override
-            public synchronized void write(byte[] bytes, int offset, int length)
-                    throws IOException {
-                held.write(bytes, offset, length);
-                String text = held.toString(StandardCharsets.ISO_8859_1);
-                int at = isOver() ? -1 : text.indexOf(question);
-                if (at >= 0) {
-                    held.reset();
-                    held.writeBytes(
-                            text.substring(at + question.length())
-                                    .getBytes(StandardCharsets.ISO_8859_1));
-                    asked();
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                int from = offset;
+                for (int at = offset; at < offset + length && !isOver(); at++) {
+                    last =
+                            last.substring(last.length() < shown.length() ? 0 : 1)
+                                    + (char) bytes[at];
+                    if (last.equals(shown)) {
+                        own.write(bytes, from, at + 1 - from);
+                        own.write('\n'); // what sudo says next is a line of its own
+                        from = at + 1;
+                        asked();
+                    }
                 }
-                if (isOver()) {
-                    release();
-                }
-            }
-
-            @Override
-            public synchronized void close() throws IOException {
-                release();
-                super.close();
-            }
-
-            private void release() throws IOException {
-                byte[] bytes = held.toByteArray();
-                held.reset();
-                super.write(bytes, 0, bytes.length);
+                own.write(bytes, from, offset + length - from);
             }
         };
     }

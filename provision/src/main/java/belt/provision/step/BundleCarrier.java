@@ -13,13 +13,12 @@ public interface BundleCarrier {
     void bring(SshSession session, NodeBundle bundle, String path, LongConsumer progress)
             throws InterruptedException;
 
-    /// Sends the archive from this machine, by SFTP.
+    /// Sends the archive from this machine.
     static BundleCarrier upload() {
         return (session, bundle, path, progress) ->
                 session.upload(
-                        Upload.of(bundle.archive(), path)
+                        Upload.of(bundle.archive(), bundle.sha256(), path)
                                 .mode(0600)
-                                .verified(bundle.sha256())
                                 .progress(progress));
     }
 }

@@ -77,7 +77,7 @@ public final class StepRunner {
         return List.copyOf(notes);
     }
 
-    /// Many programs, and SFTP always, report a full or read-only file system as no more than a failure.
+    /// Many programs report a full or read-only file system as no more than a failure.
     private static BeltException explained(SshSession session, Step step, BeltException problem)
             throws InterruptedException {
         if (!(problem instanceof BeltException.OperationFailed)
@@ -204,9 +204,8 @@ public final class StepRunner {
     private static void send(SshSession session, Step.SendFile step, Reporter reporter)
             throws InterruptedException {
         session.upload(
-                Upload.of(step.source(), step.path())
+                Upload.of(step.source(), step.sha256(), step.path())
                         .mode(step.mode())
-                        .verified(step.sha256())
                         .progress(reporter.bytes(size(step.source()))));
     }
 

@@ -221,7 +221,7 @@ class SshSessionIT {
         String sum = Sha256.ofFile(local);
         Files.writeString(target, "before");
 
-        session.upload(Upload.of(local, target.toString()).mode(0600).verified(sum));
+        session.upload(Upload.of(local, sum, target.toString()).mode(0600));
 
         assertThat(Files.size(target)).isEqualTo(2_000_000);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(target)))
@@ -233,8 +233,10 @@ class SshSessionIT {
     void keepsTheOldFileWhenTheNewOneArrivesChanged() throws Exception {
         Path target = Files.writeString(folder.resolve("there"), "before");
         Upload upload =
-                Upload.of("after".getBytes(StandardCharsets.UTF_8), target.toString())
-                        .verified("0".repeat(64));
+                Upload.of(
+                        Files.writeString(folder.resolve("here"), "after"),
+                        "0".repeat(64),
+                        target.toString());
 
         assertThatThrownBy(() -> session.upload(upload)).hasMessageContaining("expected 0000");
 
@@ -252,13 +254,11 @@ class SshSessionIT {
     }
 
     @Test
-    void fetchesAFile() throws Exception {
-        Path remote = Files.writeString(folder.resolve("remote"), "text");
-        Path local = folder.resolve("local");
+    void namesASourceThatCannotBeRead() {
+        Upload upload = Upload.of(folder, "0".repeat(64), folder + "/there");
 
-        session.download(remote.toString(), local);
-
-        assertThat(local).hasContent("text");
+        assertThatThrownBy(() -> session.upload(upload))
+                .hasMessageContaining("cannot read the content for");
     }
 
     @Test

@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A real sshd on 127.0.0.1 for tests, with its own host key and one authorized key. Closing it kills its processes.
+/// A real sshd on 127.0.0.1 for tests, with its own host key and one authorized key, and without SFTP. Closing it kills its processes.
 public final class TestSshd implements AutoCloseable {
     private final Path folder;
     private final int port;
@@ -50,19 +50,30 @@ public final class TestSshd implements AutoCloseable {
     /// @param sudoers what the account may do, for example `deploy ALL=(ALL) ALL`
     public static TestSshd startWithDeploy(Path folder, String password, String sudoers)
             throws IOException, InterruptedException {
+        return startWithDeploy(folder, password, sudoers, "/bin/sh");
+    }
+
+    /// The same with a login shell; its home is `home` in the folder.
+    public static TestSshd startWithDeploy(
+            Path folder, String password, String sudoers, String shell, String... extraConfig)
+            throws IOException, InterruptedException {
+        assumeTrue(Files.isExecutable(Path.of(shell)), "needs " + shell + ": see dev/packages.txt");
         assumeTrue(
                 Files.isExecutable(Path.of("/usr/bin/sudo")), "needs sudo: apt-get install sudo");
         Process hashing = new ProcessBuilder("openssl", "passwd", "-6", password).start();
         String hash = new String(hashing.getInputStream().readAllBytes(), US_ASCII).strip();
         Path home = Files.createDirectories(folder.resolve("home"));
         Files.setAttribute(home, "unix:uid", 61234);
-        etc(folder, "passwd", "deploy:x:61234:61234::" + home + ":/bin/sh", "rw-r--r--");
+        etc(folder, "passwd", "deploy:x:61234:61234::" + home + ":" + shell, "rw-r--r--");
         etc(folder, "shadow", "deploy:" + hash + ":19000:0:99999:7:::", "rw-------");
         etc(folder, "sudoers", sudoers, "r--r-----");
         String script =
                 "for file in passwd shadow sudoers; do mount --bind \"$0/$file\" /etc/$file ||"
                         + " exit; done; exec \"$@\"";
-        return start(folder, List.of("unshare", "-m", "sh", "-c", script, folder.toString()));
+        return start(
+                folder,
+                List.of("unshare", "-m", "sh", "-c", script, folder.toString()),
+                extraConfig);
     }
 
     private static void etc(Path folder, String name, String line, String mode) throws IOException {
@@ -117,8 +128,10 @@ public final class TestSshd implements AutoCloseable {
         lines.add("UseDNS no");
         lines.add("PasswordAuthentication no");
         lines.add("PermitRootLogin prohibit-password");
-        lines.add("MaxStartups 200");
-        lines.add("Subsystem sftp internal-sftp");
+        if (lines.stream().noneMatch(line -> line.startsWith("MaxStartups"))) {
+            lines.add("MaxStartups 200"); // of this one, some versions take the last
+        }
+
         return Files.write(folder.resolve("sshd_config"), lines);
     }
 

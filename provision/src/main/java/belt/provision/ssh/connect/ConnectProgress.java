@@ -15,9 +15,13 @@ import java.time.Duration;
 public final class ConnectProgress implements SocketFactory {
     private static final String GREETING = "SSH-";
 
+    /// What OpenSSH sends instead of a greeting to a connection that it drops for `MaxStartups`.
+    private static final String BUSY = "Exceeded MaxStartups";
+
     private final Duration timeout;
     private volatile ConnectStage connectStage = ConnectStage.DNS;
     private volatile boolean asking;
+    private volatile String beginning = "";
     private int matched;
 
     public ConnectProgress(Duration timeout) {
@@ -31,6 +35,11 @@ public final class ConnectProgress implements SocketFactory {
 
     public ConnectStage connectStage() {
         return connectStage;
+    }
+
+    /// Whether the server said that too many others are logging in.
+    public boolean busy() {
+        return beginning.equals(BUSY);
     }
 
     /// Whether a person is being asked now: time-outs are suspended then.
@@ -75,6 +84,10 @@ public final class ConnectProgress implements SocketFactory {
 
     /// Searches the stream for `SSH-`: a server of another protocol may send bytes, too.
     private void greeting(int b) {
+        String before = beginning;
+        if (before.length() < BUSY.length()) {
+            beginning = before + (char) b;
+        }
         matched = b == GREETING.charAt(matched) ? matched + 1 : b == 'S' ? 1 : 0;
         if (matched == GREETING.length()) {
             matched = 0;
