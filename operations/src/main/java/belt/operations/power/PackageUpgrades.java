@@ -197,7 +197,8 @@ public final class PackageUpgrades {
     }
 
     private static ExecResult run(SshSession session, String script) throws InterruptedException {
-        return session.run(RemoteCommand.of(script).root().within(LONGEST));
+        return session.run(
+                RemoteCommand.of(script).root().to("upgrade packages").allowing(LONGEST));
     }
 
     private static void requireOk(SshSession session, ExecResult result, String what) {

@@ -20,7 +20,8 @@ import java.util.function.Consumer;
 final class ConditionWaiter {
     private static final Duration PAUSE = Duration.ofMillis(150);
     private static final Duration ANSWER = Duration.ofSeconds(5);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(3);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
+    private static final Duration LONGEST_CHECK = Duration.ofSeconds(30);
     private static final Duration LONGEST_ANSWER = Duration.ofSeconds(60);
     private static final int PAUSES_BETWEEN_CHECKS = 10;
 
@@ -40,14 +41,23 @@ final class ConditionWaiter {
         var watchdog = new StartupWatchdog(step, timeout, System::nanoTime);
         Deadline check = Deadline.in(PAUSE.multipliedBy(PAUSES_BETWEEN_CHECKS));
         // a slow machine gets more time for an answer, and fewer questions: they take its processor
-        while (!holds(
-                step.condition(),
-                between(ANSWER, watchdog.waited().dividedBy(4), LONGEST_ANSWER))) {
-            Duration pause = between(PAUSE, watchdog.waited().dividedBy(40), LONGEST_PAUSE);
+        while (true) {
+            Duration waited = watchdog.waited();
+            if (holds(step.condition(), between(ANSWER, waited.dividedBy(4), LONGEST_ANSWER))) {
+                return;
+            }
+            Duration took = watchdog.waited().minus(waited);
+            Duration pause =
+                    between(PAUSE, took.multipliedBy(3).plus(waited.dividedBy(40)), LONGEST_PAUSE);
             if (check.passed()) {
                 watchdog.seen(signs(step));
                 onProgress.accept("not yet");
-                check = Deadline.in(pause.multipliedBy(PAUSES_BETWEEN_CHECKS));
+                check =
+                        Deadline.in(
+                                between(
+                                        PAUSE,
+                                        pause.multipliedBy(PAUSES_BETWEEN_CHECKS),
+                                        LONGEST_CHECK));
             }
             if (watchdog.over()) {
                 throw failed(step, watchdog.why());
