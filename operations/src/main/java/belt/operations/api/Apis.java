@@ -1,11 +1,13 @@
 package belt.operations.api;
 
+import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.Credentials;
 import belt.client.Link;
 import belt.client.Patience;
 import belt.client.Route;
 import belt.core.BeltException;
+import belt.core.CoreProblem;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.certificate.CertificateInspector;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The APIs of a cluster's machines, and which of them to ask: the nodes given with `--host`, else the active node,
@@ -266,6 +269,29 @@ public final class Apis implements AutoCloseable {
                     case "locked" -> "belt --host " + name + " docker swarm unlock";
                     default -> "belt ls";
                 });
+    }
+
+    /// Makes a change that may be made twice, and repeats it if the managers elect a leader meanwhile. The first attempt is made
+    /// even if the command was interrupted.
+    ///
+    /// @param what its result in words: `node1 gets tasks again`
+    public void changeThroughElections(String what, Consumer<ApiChanges> change)
+            throws InterruptedException {
+        try {
+            change.accept(changes(manager().client()));
+        } catch (BeltException.Unreachable e) {
+            if (e.code() != ClientProblem.NO_LEADER) {
+                throw e;
+            }
+            new Polling(invocation)
+                    .require(
+                            what,
+                            CoreProblem.DEADLINE,
+                            () -> {
+                                change.accept(changes(manager().client()));
+                                return true;
+                            });
+        }
     }
 
     /// The machine whose engine a docker command is about. Always the same one, whether it answers or not: a command

@@ -5,11 +5,10 @@ import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
-import belt.core.Deadline;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
+import belt.operations.api.Polling;
 import belt.operations.invocation.Invocation;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +20,7 @@ import java.util.Set;
 /// @param invocation its timeout and Ctrl-C count
 /// @param apis finds a manager for every poll: the managers reconnect as well
 public record CaRotation(Invocation invocation, Apis apis) {
-    private static final Duration INTERVAL = Duration.ofMillis(200);
+
     private static final List<String> FACTS =
             List.of("TrustRoot", "CertIssuerSubject", "CertIssuerPublicKey");
 
@@ -32,14 +31,7 @@ public record CaRotation(Invocation invocation, Apis apis) {
         progress.expect(apis.manager().client().nodes().size());
         var done = new HashSet<String>();
         var behind = new ArrayList<NodeSummary>();
-        boolean over =
-                Deadline.in(invocation.limits().timeout())
-                        .await(
-                                INTERVAL,
-                                () -> {
-                                    invocation.interrupts().check();
-                                    return isOver(progress, done, behind);
-                                });
+        boolean over = new Polling(invocation).until(() -> isOver(progress, done, behind));
         if (!over) {
             throw late(behind);
         }

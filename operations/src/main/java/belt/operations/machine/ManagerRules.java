@@ -3,6 +3,7 @@ package belt.operations.machine;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.operations.api.Polling;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.Providers;
 import belt.operations.firewall.KeptRules;
@@ -10,7 +11,6 @@ import belt.operations.firewall.SiteRules;
 import belt.provider.Capability;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,8 +24,6 @@ import java.util.stream.Collectors;
 /// change of roles: it is reported, with the command that repairs the rules. Only a manager that other sites could not reach
 /// is refused.
 public final class ManagerRules {
-    private static final Duration SETTLE = Duration.ofMinutes(1);
-    private static final Duration INTERVAL = Duration.ofMillis(200);
 
     private final ClusterContext clusterContext;
 
@@ -67,7 +65,7 @@ public final class ManagerRules {
         if (machines.isEmpty() || new KeptRules(clusterContext).providers().isEmpty()) {
             return;
         }
-        if (!Deadline.in(SETTLE).await(INTERVAL, settled)) {
+        if (!new Polling(clusterContext.invocation()).until(settled)) {
             clusterContext
                     .invocation()
                     .out()

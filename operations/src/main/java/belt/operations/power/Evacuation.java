@@ -116,16 +116,19 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
     /// The same without an evacuation that goes on.
     static void end(Apis apis, List<NodeSummary> nodes) throws InterruptedException {
         for (NodeSummary node : nodes) {
-            apis.changes(apis.manager().client())
-                    .changeNode(
-                            node.id(),
-                            spec -> {
-                                var labels = new LinkedHashMap<>(spec.textMap("Labels"));
-                                String before = labels.remove(LABEL);
-                                return before == null
-                                        ? spec
-                                        : spec.put(labels, "Labels").put(before, "Availability");
-                            });
+            apis.changeThroughElections(
+                    node.hostname() + " has its availability back",
+                    changes ->
+                            changes.changeNode(
+                                    node.id(),
+                                    spec -> {
+                                        var labels = new LinkedHashMap<>(spec.textMap("Labels"));
+                                        String before = labels.remove(LABEL);
+                                        return before == null
+                                                ? spec
+                                                : spec.put(labels, "Labels")
+                                                        .put(before, "Availability");
+                                    }));
         }
     }
 
