@@ -89,7 +89,7 @@ public final class Dispatcher implements AutoCloseable {
         this.thread = Thread.ofPlatform().name("dispatcher").daemon(true).unstarted(this::loop);
     }
 
-    /// Gives nodes more time to come over to a slow leader; called before {@link #start}.
+    /// Gives nodes more time to reach a slow leader; called before {@link #start}.
     ///
     /// @param slowness lengthens a time by as much as the managers are slow
     public void follow(UnaryOperator<Duration> slowness) {

@@ -263,11 +263,9 @@ final class NodeLiveness {
     /// How long a node may be silent, in nanoseconds.
     private long allowed(Node node, long grace, long nowNanos) {
         long most = longestPeriod.toNanos() * settings.graceBeats() * OVERLOAD_FACTOR;
-        // a slow leader needs long for the handshakes of those that come over to it
-        long usual =
-                awaited.contains(node.id())
-                        ? stretch.apply(Duration.ofNanos(grace)).toNanos()
-                        : grace;
+        // a slow leader needs long for handshakes, most of all while every node comes over to it
+        long stretched = stretch.apply(Duration.ofNanos(grace)).toNanos();
+        long usual = awaited.contains(node.id()) ? stretched : Math.max(grace, stretched / 2);
         long own =
                 starting.contains(node.id()) && node.status().state() != NodeState.READY
                         ? longestPeriod.toNanos() * STARTING_BEATS

@@ -246,6 +246,17 @@ class NodeLivenessTest {
         assertThat(state()).isEqualTo(NodeState.DOWN);
     }
 
+    @Test
+    void aVerySlowLeaderWaitsLongerForEveryNode() {
+        liveness.follow(time -> time.multipliedBy(4));
+        liveness.seen(id, now);
+        beSilent();
+        assertThat(state()).isEqualTo(NodeState.READY);
+
+        beSilent();
+        assertThat(state()).isEqualTo(NodeState.DOWN);
+    }
+
     private void announceRestart() {
         Node node = cluster.node(id);
         var spec =
