@@ -10,12 +10,14 @@ import java.io.BufferedWriter;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,9 +27,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Tag("full")
 class FailoverIT {
+    private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
+
     @TempDir Path directory;
     private final String cluster = RandomId.next();
     private final List<Remote> managers = new ArrayList<>();
+    private final List<Path> groups = new ArrayList<>();
+    private Duration look = Duration.ofMillis(5);
 
     /// A manager process with its input and output lines.
     private final class Remote {
@@ -97,14 +103,17 @@ class FailoverIT {
         for (Remote each : managers) {
             each.kill();
         }
+        while (!groups.isEmpty()) {
+            Files.delete(groups.removeLast());
+        }
     }
 
     private Remote leader() throws Exception {
         var found = new ArrayList<Remote>();
         boolean led =
-                Deadline.in(Duration.ofSeconds(30))
+                Deadline.in(Duration.ofSeconds(60))
                         .await(
-                                Duration.ofMillis(5),
+                                look,
                                 () -> {
                                     managers.stream()
                                             .filter(Remote::leads)
@@ -116,8 +125,7 @@ class FailoverIT {
         return found.getFirst();
     }
 
-    @Test
-    void aKilledLeaderIsReplacedAndNothingAcknowledgedIsLost() throws Exception {
+    private void formGroup() throws Exception {
         managers.add(new Remote(StartMode.NEW_CLUSTER));
         Remote first = leader();
         for (int i = 0; i < 2; i++) {
@@ -125,6 +133,49 @@ class FailoverIT {
             managers.add(joiner);
             assertThat(first.ask("add " + joiner.id + " 127.0.0.1:" + joiner.port)).isEqualTo("ok");
         }
+    }
+
+    /// Holds a manager to 4% of a processor.
+    private void starve(Remote manager) throws IOException {
+        boolean unified = Files.exists(CGROUPS.resolve("cgroup.controllers"));
+        Path group =
+                Files.createDirectory(
+                        (unified ? CGROUPS : CGROUPS.resolve("cpu"))
+                                .resolve("belt-test-" + manager.id));
+        groups.add(group);
+        Files.writeString(group.resolve(unified ? "cpu.max" : "cpu.cfs_quota_us"), "4000");
+        Files.writeString(group.resolve("cgroup.procs"), Long.toString(manager.process.pid()));
+    }
+
+    @Test
+    @Timeout(240)
+    void starvedManagersReplaceAKilledLeaderWithinAMinute() throws Exception {
+        Assumptions.assumeTrue(
+                "root".equals(System.getProperty("user.name")), "control groups need root");
+        formGroup();
+        Remote first = leader();
+        assertThat(first.ask("put before")).isEqualTo("ok");
+        look = Duration.ofMillis(500); // answering takes their time too
+        for (Remote each : managers) {
+            starve(each);
+        }
+
+        long killed = System.nanoTime();
+        first.kill();
+        Remote next = leader();
+        System.out.println(
+                "kill -9 to the next starved leader, ms: "
+                        + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killed));
+
+        for (int i = 0; i < 10; i++) {
+            assertThat(next.ask("put after" + i)).isEqualTo("ok");
+        }
+        assertThat(next.ask("names")).contains("before", "after9");
+    }
+
+    @Test
+    void aKilledLeaderIsReplacedAndNothingAcknowledgedIsLost() throws Exception {
+        formGroup();
         var stored = new ArrayList<String>();
         var times = new ArrayList<Long>();
         for (int round = 0; round < 3; round++) {
