@@ -84,7 +84,8 @@ public record RaftSettings(
     /// Pauses after failures; the defaults are those of Ratis.
     ///
     /// @param longestRetry the limit of the leader's growing pauses between calls of a manager that fails; 5 s
-    /// @param afterStepDown before a leader that lost its majority begins an election; 10 s
+    /// @param afterStepDown before a leader that lost its majority begins an election; 10 s. Ratis also ends the term of a
+    ///     leader whose process has stood still for this long
     public record Pauses(Duration longestRetry, Duration afterStepDown) {
         public static final Pauses DEFAULT =
                 new Pauses(Duration.ofSeconds(5), Duration.ofSeconds(10));

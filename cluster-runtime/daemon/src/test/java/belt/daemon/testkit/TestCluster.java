@@ -53,7 +53,7 @@ public final class TestCluster implements AutoCloseable {
                             Timers.DEFAULT.elections().max(),
                             Duration.ofMillis(100),
                             Duration.ofMillis(300)),
-                    new RaftSettings.Pauses(Duration.ofMillis(200), Duration.ofMillis(200)),
+                    new RaftSettings.Pauses(Duration.ofMillis(200), Duration.ofSeconds(5)),
                     new DispatcherSettings(
                             DispatcherSettings.DEFAULT.graceBeats(),
                             DispatcherSettings.DEFAULT.window(),
