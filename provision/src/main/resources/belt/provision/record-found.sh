@@ -11,6 +11,7 @@ done
 for folder in needrestart/conf.d needrestart systemd/system/docker.service.d modules-load.d sysctl.d docker; do
     [ -e /etc/$folder ] || echo /etc/$folder
 done >new-folders
+[ ! -e /sys/class/net/docker_gwbridge ] || : >gwbridge
 {
     grep '^belt:' /etc/group >group
     cat /proc/sys/net/ipv4/conf/all/forwarding >forwarding4

@@ -13,6 +13,8 @@ if [ "$(cat /proc/sys/kernel/hostname)" = "$1" ]; then
     fi
 fi
 [ -s group ] || groupdel belt 2>/dev/null || delgroup belt 2>/dev/null
+# the tasks' way out; the engine keeps it while a container uses it
+[ -e gwbridge ] || docker -H unix:///run/docker.sock network rm docker_gwbridge >/dev/null 2>&1
 
 for v in 4 6; do
     family=ip${v#4}

@@ -136,11 +136,13 @@ class NodeProvisionerIT {
                                                 () -> restarts(session).equals("1 active")))
                         .isTrue();
 
+                text(session, "docker network create docker_gwbridge");
                 Plan plan = NodeRemover.plan("s1", forRemoval(session), false);
                 new StepRunner(BundleCarrier.upload())
                         .run(session, plan, _ -> {}, StopRequest.NEVER);
                 assertThat(session.run(RemoteCommand.of("systemctl is-active beltd")).stdout())
                         .isEqualTo("inactive\n");
+                assertThat(text(session, "docker network ls")).doesNotContain("docker_gwbridge");
             }
         }
     }
