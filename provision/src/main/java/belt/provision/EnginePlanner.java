@@ -17,7 +17,6 @@ import java.util.Optional;
 
 /// The engine's part of a node's plan.
 final class EnginePlanner {
-
     private static final String DAEMON = "dockerd";
     private static final String CLIENT = "docker-cli";
 

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// Requests to one node's API. Connections are reused; several threads may send requests concurrently, each on its own
 /// connection. The lock guards only the idle connections and is not held during I/O.
 final class Wire implements AutoCloseable {
-
     /// A response that was read completely.
     static final class Reply {
         private final Connection.Answer answer;

@@ -70,7 +70,6 @@ final class SshFarm {
     private final PreparedNodes nodes;
 
     private SshFarm(int port, PreparedNodes nodes) {
-
         this.port = port;
         this.nodes = nodes;
     }

@@ -20,7 +20,6 @@ import java.util.Set;
 /// @param invocation its timeout and Ctrl-C count
 /// @param apis finds a manager for every poll: the managers reconnect as well
 public record CaRotation(Invocation invocation, Apis apis) {
-
     private static final List<String> FACTS =
             List.of("TrustRoot", "CertIssuerSubject", "CertIssuerPublicKey");
 

@@ -26,7 +26,6 @@ import java.util.function.UnaryOperator;
 /// @param clusterContext the cluster
 /// @param apis its machines' APIs
 public record NodeChanges(ClusterContext clusterContext, Apis apis) {
-
     private ClusterClient manager() throws InterruptedException {
         return apis.manager().client();
     }

@@ -24,7 +24,6 @@ import java.util.stream.Collectors;
 /// change of roles: it is reported, with the command that repairs the rules. Only a manager that other sites could not reach
 /// is refused.
 public final class ManagerRules {
-
     private final ClusterContext clusterContext;
 
     public ManagerRules(ClusterContext clusterContext) {

@@ -21,7 +21,6 @@ import java.util.function.Function;
 /// @param workers those of them that say themselves that they are workers
 public record Managers(
         Optional<List<NodeSummary>> nodes, Set<String> members, Set<String> workers) {
-
     /// No managers.
     public static final Managers NONE = of(List.of());
 

@@ -86,9 +86,8 @@ public record NodeCleanup(ClusterContext clusterContext, Progress progress) {
                         .warn(machine.name() + " is a node of another belt cluster: left as it is");
                 return machine;
             }
-            if (facts.beltd()
-                    .running()) { // else an engine may answer at its port, and leave a swarm of its
-                // own
+            // without beltd an engine may answer at its port, and leave a swarm of its own
+            if (facts.beltd().running()) {
                 progress.state(machine.name(), "ending its tasks");
                 leave(machine);
             }

@@ -23,7 +23,6 @@ import java.util.stream.Collectors;
 
 /// Waits until services match their spec and have stayed so for the monitor time, as the docker CLI counts.
 public final class Convergence {
-
     private static final Duration MONITOR = Duration.ofSeconds(5);
     private static final Set<String> OVER =
             Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned");

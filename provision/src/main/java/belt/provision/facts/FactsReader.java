@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 
 /// Reads {@link HostFacts} by one small POSIX shell script, as root, in one round trip.
 public final class FactsReader {
-
     private final InstantSource clock;
 
     /// @param clock the local clock, which the machine's is compared with
@@ -45,7 +44,6 @@ public final class FactsReader {
 
     /// @throws BeltException.OperationFailed if the machine's output cannot be parsed
     public HostFacts read(SshSession session, Request request) throws InterruptedException {
-
         ExecResult result =
                 session.require(
                         "read its facts",

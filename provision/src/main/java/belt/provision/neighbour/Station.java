@@ -63,7 +63,6 @@ final class Station implements AutoCloseable {
             throws InterruptedException {
         SshSession own = client.connect(receiver.target());
         try {
-
             var station = new Station(neighbours, own, address, bundle);
             station.awaitOpen();
             return station;

@@ -107,8 +107,8 @@ final class MarkedOutput extends OutputStream {
         int at = text.lastIndexOf(new String(mark, StandardCharsets.ISO_8859_1));
         String number = at < 0 ? "" : text.substring(at + mark.length).strip();
         if (!number.matches("\\d{1,10}")) {
-            return; // a shell that traces, or sudo when it refuses, repeats the command with its
-            // mark
+            // a shell that traces, or sudo when it refuses, repeats the command with its mark
+            return;
         }
         pid = Long.parseLong(number);
         preface.reset();

@@ -61,7 +61,6 @@ final class PlanCommand implements Command {
             return result.exit();
         }
         if (kept) {
-
             new SavedPlan(cluster, command, result.lines(), inputs.seal()).write(file);
             call.out().next("belt apply " + call.find(save).orElseThrow());
         }

@@ -63,7 +63,6 @@ final class ImagePulls {
         try {
             LOG.info("pulling image {}", spec.image());
             engine.pull(spec.image(), spec.credentials());
-
         } catch (BeltException e) {
             LOG.warn("image {} is not on this node: {}", spec.image(), e.getMessage());
             failure = Optional.ofNullable(e.getMessage());

@@ -62,7 +62,6 @@ public final class EngineRights {
                     length == 2 ? last.equals("json") : length > 2 && SEEN_OF_IMAGES.contains(last);
             case "exec" -> length == 3 && last.equals("json");
             case "volumes" -> length <= 2;
-
             case "system" -> length == 2 && last.equals("df");
             default -> false;
         };

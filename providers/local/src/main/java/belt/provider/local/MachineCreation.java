@@ -21,7 +21,6 @@ import java.util.function.Consumer;
 /// @param sshWait how long a start may take
 record MachineCreation(
         LocalHost host, LocalRequest wanted, Consumer<Machine> onState, SshWait sshWait) {
-
     /// Ensures that the segment and a base exist, and records the machines that are not recorded yet.
     ///
     /// @return the digest of their base

@@ -13,7 +13,6 @@ import belt.provider.MachineState;
 /// @param folder the cluster's folder
 /// @param sshWait how long a start may take
 record MachinePower(LocalHost host, ClusterFolder folder, SshWait sshWait) {
-
     Machine start(Machine machine) throws InterruptedException {
         try (FileLock _ = host.lockMachine(folder, machine.name())) {
             MachineRecord record = require(machine);

@@ -150,7 +150,6 @@ record MachineProcesses(MachineRecord record, MachineDisk disk, CgroupLayout cgr
 
     /// Waits until its sshd answers.
     void awaitSsh(SshWait wait) throws InterruptedException {
-
         boolean answered = wait.await(record, this::hasDied);
         if (!answered && hasDied()) {
             throw new BeltException.OperationFailed(
