@@ -138,7 +138,6 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>jcl-over-slf4j</artifactId><version>${version.slf4j}</version></dependency>
       <dependency><groupId>com.github.mwiede</groupId><artifactId>jsch</artifactId><version>${version.jsch}</version></dependency>
       <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-core</artifactId><version>${version.sshd}</version></dependency>
-      <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-sftp</artifactId><version>${version.sshd}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${version.ratis}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${version.ratis}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${version.ratis}</version></dependency>

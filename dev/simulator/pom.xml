@@ -22,7 +22,6 @@
     <dependency><groupId>belt</groupId><artifactId>belt-agent</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-http</artifactId></dependency>
     <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-core</artifactId></dependency>
-    <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-sftp</artifactId></dependency>
   </dependencies>
 
   <build>
