@@ -3,7 +3,6 @@ package belt.operations.machine;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.core.Deadline;
-import belt.operations.api.Polling;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.Providers;
 import belt.operations.firewall.KeptRules;
@@ -58,13 +57,13 @@ public final class ManagerRules {
     /// Removes the rules of a former manager, but only once it has left the quorum: until then the others need its
     /// vote.
     ///
-    /// @param settled whether it has left
-    public void remove(String hostname, Deadline.Condition settled) throws InterruptedException {
+    /// @param left waits until it has left, and tells whether it has
+    public void remove(String hostname, Deadline.Condition left) throws InterruptedException {
         List<Machine> machines = named(hostname);
         if (machines.isEmpty() || new KeptRules(clusterContext).providers().isEmpty()) {
             return;
         }
-        if (!new Polling(clusterContext.invocation()).until(settled)) {
+        if (!left.holds()) {
             clusterContext
                     .invocation()
                     .out()

@@ -98,7 +98,7 @@ final class NodeRole implements Command {
                             Result.of("node", name, "promoted"),
                             "Node " + name + " promoted to a manager in the swarm.");
         } else {
-            rules.remove(name, () -> !client.requireNode(node.id()).manager());
+            rules.remove(name, () -> Quorum.awaitDemotion(call, client, node));
             call.out()
                     .result(
                             Result.of("node", name, "demoted"),

@@ -91,7 +91,7 @@ final class NodeUpdate implements Command {
                 if (call.find(role).filter(wanted -> wanted == Role.WORKER).isPresent()) {
                     rules.remove(
                             node.hostname(),
-                            () -> !manager.client().requireNode(node.id()).manager());
+                            () -> Quorum.awaitDemotion(call, manager.client(), node));
                 }
                 call.out().result(Result.of("node", node.hostname(), "updated"), node.hostname());
             }

@@ -3,6 +3,7 @@ package belt.cli.command.node;
 import belt.cli.command.Call;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.operations.api.Polling;
 import belt.operations.invocation.Risk;
 import belt.operations.invocation.Risks;
 import belt.operations.power.Managers;
@@ -13,6 +14,12 @@ import java.util.Set;
 /// The effect of removing managers: more than half of the remaining ones must answer, or the cluster has no quorum.
 public final class Quorum {
     private Quorum() {}
+
+    /// @return false if the node still votes after the timeout
+    static boolean awaitDemotion(Call call, ClusterClient client, NodeSummary node)
+            throws InterruptedException {
+        return new Polling(call.invocation()).until(() -> !client.requireNode(node.id()).manager());
+    }
 
     /// Asks to accept the risk if the quorum would be lost; a plan only names it.
     public static void check(Call call, ClusterClient client, List<NodeSummary> nodes) {
