@@ -6,6 +6,8 @@ import belt.operations.cluster.Nodes;
 import belt.operations.invocation.Invocation;
 import belt.operations.ssh.ClusterSsh;
 import belt.provider.Machine;
+import belt.provision.facts.FactsReader;
+import belt.provision.facts.HostFacts;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
 import java.time.Duration;
@@ -58,6 +60,12 @@ public final class EngineMove {
         try (SshSession session = client.connect(ClusterSsh.target(machine))) {
             if (!session.run(RemoteCommand.of(LOOK).root()).ok()) {
                 return false;
+            }
+            var onlyBasics = new FactsReader.Request(List.of(), List.of(), List.of(), List.of());
+            HostFacts facts =
+                    new FactsReader(invocation.environment().clock()).read(session, onlyBasics);
+            if (facts.engine().traits().contains(HostFacts.EngineTrait.IN_SWARM)) {
+                return false; // provisioning refuses it, and a restart would end its tasks
             }
             invocation
                     .prompt()
