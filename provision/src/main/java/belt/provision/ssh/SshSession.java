@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,9 @@ public final class SshSession implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SshSession.class);
     private static final int CHANNELS = 8;
+
+    /// The reason for a refused channel, RFC 4254 §5.1.
+    private static final int PROHIBITED = 1;
 
     private final Session session;
     private final SshTarget target;
@@ -162,22 +166,29 @@ public final class SshSession implements AutoCloseable {
 
     /// Whether a TCP port accepts connections from the machine. It needs no program there.
     public boolean reaches(String host, int port) {
-        return JschExecutor.call(() -> tryPort(host, port));
+        return JschExecutor.call(() -> findRefusal(host, port)).isEmpty();
     }
 
-    private boolean tryPort(String host, int port) {
+    /// Whether sshd lets this login forward connections. It says so only for ports, not for sockets.
+    public boolean mayForward() {
+        return !JschExecutor.call(() -> findRefusal("127.0.0.1", 0))
+                .equals(OptionalInt.of(PROHIBITED));
+    }
+
+    private OptionalInt findRefusal(String host, int port) {
+        ChannelDirectTCPIP direct = null;
         try {
-            var direct = (ChannelDirectTCPIP) session.openChannel("direct-tcpip");
+            direct = (ChannelDirectTCPIP) session.openChannel("direct-tcpip");
             direct.setHost(host);
             direct.setPort(port);
             direct.connect(CHANNEL_MILLIS);
             direct.disconnect();
-            return true;
+            return OptionalInt.empty();
         } catch (JSchException e) {
-            if (!isConnected()) {
+            if (direct == null || !isConnected()) {
                 throw lost("cannot try " + host + ":" + port, e);
             }
-            return false;
+            return OptionalInt.of(direct.getExitStatus()); // where JSch keeps the reason
         }
     }
 

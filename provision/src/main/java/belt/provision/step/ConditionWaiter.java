@@ -80,7 +80,7 @@ final class ConditionWaiter {
         };
     }
 
-    /// Root connects through SSH's own forwarding, which needs no program on the machine. Another account may have
+    /// Root connects through SSH's own forwarding where that is allowed, since it needs no program. Another account may have
     /// joined the socket's group only now, unknown to its open session: then the file's existence has to suffice.
     private boolean ping(Condition.Ping ping, Duration answer) throws InterruptedException {
         if (!session.target().isRoot()) {
@@ -96,7 +96,7 @@ final class ConditionWaiter {
                 }
             }
         }
-        return false;
+        return !session.mayForward() && run(pingScript(ping, answer));
     }
 
     private static String pingScript(Condition.Ping ping, Duration answer) {

@@ -6,11 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.Deadline;
 import belt.core.Secret;
+import belt.core.StopRequest;
 import belt.provision.ssh.hostkey.FirstContact;
 import belt.provision.ssh.key.KeyPassphrases;
 import belt.provision.ssh.key.SshIdentity;
+import belt.provision.step.BundleCarrier;
+import belt.provision.step.Condition;
+import belt.provision.step.Plan;
+import belt.provision.step.Step;
+import belt.provision.step.StepRunner;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +32,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +86,44 @@ class UnusualServersIT {
     void alsoInOtherCombinations(String shell, String defaults, String tag, int sessions)
             throws Exception {
         commandsAndFilesArriveUnchanged(shell, defaults, tag, sessions);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DisableForwarding yes, false",
+        "AllowTcpForwarding no, false",
+        "AllowTcpForwarding yes, true"
+    })
+    void rootSeesADaemonAnswerWithOrWithoutForwarding(String setting, boolean allowed)
+            throws Exception {
+        Path socket = folder.resolve("daemon.sock");
+        try (TestSshd sshd = TestSshd.start(folder, setting);
+                SshSession session = sshd.client().connect(sshd.target("root"));
+                var daemon = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            daemon.bind(UnixDomainSocketAddress.of(socket));
+            var request = new FutureTask<>(() -> answerOnce(daemon));
+            Thread.startVirtualThread(request);
+            assertThat(session.mayForward()).isEqualTo(allowed);
+
+            var ping = new Condition.Ping(List.of(socket.toString()), "/_ping", "false", "true");
+            var plan =
+                    new Plan(
+                            "n1",
+                            List.of(new Step.WaitFor(ping, Duration.ofMinutes(1))),
+                            List.of());
+            new StepRunner(BundleCarrier.upload()).run(session, plan, _ -> {}, StopRequest.NEVER);
+
+            assertThat(request.get()).startsWith("GET /_ping ");
+        }
+    }
+
+    private static String answerOnce(ServerSocketChannel daemon) throws IOException {
+        try (var client = daemon.accept()) {
+            var request = ByteBuffer.allocate(1024);
+            client.read(request);
+            client.write(UTF_8.encode("HTTP/1.0 200 OK\r\n\r\n"));
+            return UTF_8.decode(request.flip()).toString();
+        }
     }
 
     private void makeShellsPrint() throws Exception {
