@@ -35,6 +35,12 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <!-- all modules that are left wait for this one -->
+        <configuration><forkCount>2</forkCount></configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <!-- the cluster in one process, for the tests of the operator's side -->

@@ -15,6 +15,7 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -150,6 +151,7 @@ class Ec2CommandsTest {
     /// The second run has the server on record as one that does not answer.
     @Test
     @Timeout(60)
+    @Tag("full")
     void upRefusesAWrongSshPortAtOnceAndTakesTheCorrectedOne() throws IOException {
         Files.writeString(
                 Files.createDirectory(folder.resolve("bundle"))

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -150,6 +151,7 @@ class ExecOnMachinesIT {
     }
 
     @Test
+    @Tag("full")
     void aCommandThatTakesTooLongShowsWhatItPrintedUntilThen() {
         String[] command = {"--timeout", "3s", "w[1:2]", "--", "echo begun; sleep 60"};
         run.belt(255, Stream.concat(Stream.of("exec"), Stream.of(command)).toArray(String[]::new));

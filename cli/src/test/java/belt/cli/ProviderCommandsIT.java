@@ -18,6 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,6 +85,7 @@ class ProviderCommandsIT {
     }
 
     @Test
+    @Tag("full")
     void aSelfTestOfTheExampleFindsNothing() throws IOException {
         boolean python =
                 Stream.of(SYSTEM_PATH.split(":"))

@@ -7,11 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two runs of one command print the same bytes. The JVM goes through `Map.of` and `Set.of` in another order each time it is
 /// started, so it is started several times here.
+@Tag("full")
 class RepeatedOutputIT {
     private static final int RUNS = 4;
     private static final String LABELS = "{a: 1, b: 2, c: 3, d: 4, e: 5, f: 6, g: 7, h: 8, i: 9}";

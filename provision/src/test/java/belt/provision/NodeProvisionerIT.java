@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two local machines become nodes, with a real engine and a stand-in for `beltd`.
+@Tag("full")
 class NodeProvisionerIT {
     private static final Path BUSYBOX = Path.of("/bin/busybox");
 
@@ -106,7 +107,6 @@ class NodeProvisionerIT {
     }
 
     @Test
-    @Tag("full")
     void makesANodeUnderSystemd() throws Exception {
         NodeBundle bundle = FakeBundle.write(folder, "1.0");
         try (var hosts = LocalMachines.make(folder.resolve("state"), "systemd", "s1")) {

@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Questions on a real terminal, while a live display is on it.
+@Tag("full")
 class QuestionsIT {
     /// Several redraws of the display.
     private static final Duration A_WHILE = Duration.ofMillis(500);

@@ -3,12 +3,10 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.cloud.Capture;
+import belt.cluster.cloud.CloudBed;
 import belt.cluster.cloud.OwnServer;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -34,15 +32,14 @@ class AcrossSitesIT extends CloudClusterContract {
                     + " ip route show table all | grep -E 'belt| table [0-9]'; nft list tables | grep belt;"
                     + " iptables-save | grep -i belt; ip rule | grep -v -E 'lookup (local|main|default)$'";
 
-    private final Map<String, Operator.Result> refusals = new HashMap<>();
-
     @Override
     String machines() throws IOException, InterruptedException {
-        return withServer("worker", "");
+        return withServer(bed, "worker", "");
     }
 
     /// @param more options, each after a comma
-    private String withServer(String role, String more) throws IOException, InterruptedException {
+    static String withServer(CloudBed bed, String role, String more)
+            throws IOException, InterruptedException {
         return CLOUDS
                 + "  - {name: %s, role: %s, provider: generic, options: {address: \"%s\", ssh-user: %s, ssh-key: %s%s}}\n"
                         .formatted(
@@ -52,60 +49,6 @@ class AcrossSitesIT extends CloudClusterContract {
                                 OwnServer.USER,
                                 bed.ownServer().key(),
                                 more);
-    }
-
-    /// The second one makes the server a node, which the cluster's own file then finds done.
-    @Override
-    void triesBadFiles() throws IOException, InterruptedException {
-        tries("interface", withServer("worker", ", cluster-address: eth7"));
-        tries("manager", withServer("manager", ""));
-        tries(
-                "pool",
-                "default-addr-pool: 192.168.1.128/25\ndefault-addr-pool-mask-length: 28\n"
-                        + machines());
-    }
-
-    private void tries(String fault, String keys) throws IOException {
-        describe(keys);
-        Operator.Result result = belt("up", "-y", "--accept-risk", "cost", "belt.yaml");
-        refusals.put(fault, result);
-        assertThat(bed.ec2().guests()).as(result.err()).isEmpty();
-        assertThat(bed.ocean().paid()).as(result.err()).isEmpty();
-    }
-
-    private void wasRefused(String fault, int code, String... words) {
-        Operator.Result result = Objects.requireNonNull(refusals.get(fault));
-        assertThat(result.err()).contains(words);
-        assertThat(result.code()).isEqualTo(code);
-    }
-
-    @Test
-    void anUnknownInterfaceIsRefusedBeforeMachinesAreMade() {
-        wasRefused(
-                "interface",
-                2,
-                "its cluster address eth7 is neither one of its interfaces",
-                "it has eth0 (192.168.1.10)",
-                "try:  belt create any basement --driver generic --define cluster-address=eth0");
-    }
-
-    @Test
-    void aManagerBehindNatIsRefusedBeforeMachinesAreMade() {
-        wasRefused(
-                "manager",
-                2,
-                "the manager basement of site default has no public address",
-                "or make it a worker",
-                "try:  belt create any basement --driver generic --define public-address=ADDRESS");
-    }
-
-    @Test
-    void aPoolInTheServersLanIsRefusedBeforeMachinesAreMade() {
-        wasRefused(
-                "pool",
-                6,
-                "the address pool 192.168.1.128/25 overlaps 192.168.1.0/24, a route, address or name server of basement",
-                "try:  belt help swarm.pool-in-use");
     }
 
     @Override
@@ -172,6 +115,7 @@ class AcrossSitesIT extends CloudClusterContract {
 
     @Test
     @UsesItUp
+    @Tag("full")
     void aServerThatIsTakenOutOfTheFileKeepsNothingOfTheCluster() throws Exception {
         assertThat(onServer(BELTS_THINGS))
                 .contains("belt-sites", "belt_guard", " table ", "lookup");

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What holds for every cluster that `belt up` makes with default options at the fake clouds.
@@ -50,9 +51,6 @@ abstract class CloudClusterContract extends SharedCluster {
         return List.of();
     }
 
-    /// Runs before the cluster's own file.
-    void triesBadFiles() throws IOException, InterruptedException {}
-
     void describe(String keys) throws IOException {
         operator.file("belt.yaml", "cluster: sky\ncompose: compose.yaml\n" + keys);
     }
@@ -71,7 +69,6 @@ abstract class CloudClusterContract extends SharedCluster {
             Files.copy(Path.of("src/test/resources/probe", name), operator.folder().resolve(name));
         }
         withClouds = HostState.now();
-        triesBadFiles();
         describe(machines);
         ok("up", "-y", "--accept-risk", "cost", "belt.yaml");
         joiners().forEach(this::joinsByItself);
@@ -246,6 +243,7 @@ abstract class CloudClusterContract extends SharedCluster {
 
     @Test
     @Order(Order.DEFAULT + 1) // the others need not wait for tasks that move
+    @Tag("full")
     void aWorkerServesAgainAfterAStopAndAStart() throws Exception {
         ok("stop", "-y", WORKER);
         ok("start", "-y", WORKER);

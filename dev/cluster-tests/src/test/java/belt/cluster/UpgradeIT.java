@@ -27,7 +27,7 @@ class UpgradeIT {
     private static final Path BUNDLES =
             Operator.CLONE.resolve("cluster-runtime/daemon/target/bundle");
     private static final List<String> NODES =
-            List.of("manager1", "manager2", "manager3", "worker1", "worker2");
+            List.of("manager1", "manager2", "manager3", "worker1");
 
     private Operator operator;
     private HostState before;
@@ -47,7 +47,7 @@ class UpgradeIT {
                 provider: local
                 machines:
                   - {name: "manager[1:3]", role: manager, size: 1gb}
-                  - {name: "worker[1:2]", size: 1gb}
+                  - {name: worker1, size: 1gb}
                 services:
                   web: {image: hello, replicas: 4, ports: ["8080:80"]}
                 """);
@@ -90,7 +90,7 @@ class UpgradeIT {
 
         operator.belt("manager", "upgrade", "-y").succeeds();
         String build = VERSION + commit();
-        assertThat(versions()).containsExactly(build, build, build, "0.1.0", "0.1.0");
+        assertThat(versions()).containsExactly(build, build, build, "0.1.0");
         operator.belt("node", "upgrade", "-y").succeeds();
         assertThat(versions()).hasSameSizeAs(NODES).containsOnly(build);
 

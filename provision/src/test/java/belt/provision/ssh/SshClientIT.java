@@ -30,6 +30,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -406,6 +407,7 @@ class SshClientIT {
     }
 
     @Test
+    @Tag("full")
     void manyTargetsShareTheirJumpHost() throws Exception {
         Path gate = Files.createDirectory(folder.resolve("gate"));
         try (var jump = TestSshd.start(gate, "MaxStartups 1")) {

@@ -252,6 +252,7 @@ class EncryptedNetworkIT {
     }
 
     @Test
+    @Tag("full")
     void framesInTheClearAreNotAccepted() throws Exception {
         assertThat(arrives(containers.getFirst(), TIMEOUT)).isTrue();
         String mac = MacAddress.ofEndpoint(List.of(inside(2)));
@@ -292,6 +293,7 @@ class EncryptedNetworkIT {
     }
 
     @Test
+    @Tag("full")
     void keysAreReplacedAndDamageIsRepaired() throws Exception {
         try (Socket socket = Lab.connect(containers.getFirst(), inside(2), 7)) {
             Lab.exchange(socket, 1000);

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Networks between a node in a cloud and one behind NAT.
+@Tag("full")
 class SitesIT {
     private static final Network SHOP = Tables.network(Tables.SHOP, 4097, false, "10.50.0.0/24");
     private static final String IN_CLOUD = "10.50.0.11";
@@ -136,7 +137,6 @@ class SitesIT {
     }
 
     @Test
-    @Tag("full")
     void aLostSiteIsNoticedThroughTheTunnel() throws Exception {
         var office = new Peer(SHOP.id(), sites.office.host().address());
         var targets = Map.of(office, new PingTargets(List.of(IN_CLOUD), List.of(IN_OFFICE)));

@@ -18,12 +18,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The life cycle of three machines of one clone and three of another, with the same names.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("full")
 class LocalMachinesIT {
     private static final List<String> NAMES = List.of("node1", "node2", "node3");
 
