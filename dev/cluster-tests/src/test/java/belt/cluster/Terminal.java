@@ -42,7 +42,7 @@ final class Terminal {
     /// @param managers 1 for node1 alone, 3 for node2 and node3 too
     void needCluster(int managers) throws InterruptedException {
         // the leader calls a node ready for some seconds after its beltd has ended
-        await("for n in node{1..4}; do on $n version -f up; done | xargs", "up up up up");
+        await("for n in node{1..4}; do on $n ps >&2 && echo up; done | xargs", "up up up up");
         ok(
                 """
                 if ! docker node ls; then
