@@ -81,7 +81,8 @@ class AcrossSitesIT extends CloudClusterContract {
             for (Capture inside : List.of(ec2, ocean)) {
                 assertThat(inside.shows(MARKER)).as("the tasks' text inside a site").isTrue();
                 assertThat(inside.packets("udp port 4789")).isNotEmpty();
-                assertThat(inside.packets("udp portrange 51820-51821")).isEmpty();
+                // VXLAN takes its source port from a hash, which may give one of these
+                assertThat(inside.packets("udp dst portrange 51820-51821")).isEmpty();
             }
         }
     }
