@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /// A started command.
 final class Running {
-    private static final Duration LONGEST = Duration.ofMinutes(12);
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(6);
     private static final int SLOW_SECONDS = 10;
 
     private final Process process;
@@ -71,9 +71,14 @@ final class Running {
     }
 
     Operator.Result end() throws InterruptedException {
-        if (!process.waitFor(LONGEST.toSeconds(), TimeUnit.SECONDS)) {
-            process.destroyForcibly();
-            throw new AssertionError(command + " did not end within " + LONGEST + ": " + err);
+        // belt repeats what it waits for, so only a line that it has not said before is progress
+        for (long said = -1; !process.waitFor(STALL_TIMEOUT.toSeconds(), TimeUnit.SECONDS); ) {
+            long before = said;
+            said = err.stream().map(line -> line.replaceAll("\\d", "")).distinct().count();
+            if (said == before) {
+                process.destroyForcibly();
+                throw new AssertionError(command + " made no progress for " + STALL_TIMEOUT + ": " + err);
+            }
         }
         for (Thread reader : readers) {
             reader.join();

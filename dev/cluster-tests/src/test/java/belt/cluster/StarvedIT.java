@@ -14,8 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// a manager's machine has. Everything may be late, and nothing may go wrong.
 @Tag("full")
 class StarvedIT {
-    private static final String FILE = "belt.yaml";
-    private static final List<String> NODES = List.of("manager1", "worker1");
+    private static final String QUICKSTART =
+            Operator.CLONE.resolve("examples/quickstart.yaml").toString();
+    private static final List<String> MANAGERS = List.of("manager1", "manager2", "manager3");
 
     private final Operator operator;
     private final long begunNanos = System.nanoTime();
@@ -25,33 +26,64 @@ class StarvedIT {
     }
 
     @Test
-    void tasksThatAreUpdatedRunAndTheDoctorInventsNothing() throws Throwable {
-        withCluster(throttle -> {
-            belt("up", "-y", FILE);
-            starve(throttle);
-            belt("service", "update", "-y", "--env-add", "RELEASE=2", "web");
-            Operator.Result doctor = operator.belt("doctor");
-            System.out.println(doctor);
-            throttle.set(100);
-            nothingWentWrong(1, 1, "web");
+    void theQuickstartAStackAnUpdateAndTheDoctorEndRightAndALeaderIsReplaced() throws Throwable {
+        List<String> nodes = List.of("manager1", "manager2", "manager3", "worker1", "worker2");
+        operator.file(
+                "compose.yaml",
+                """
+                services:
+                  api: {image: hello, deploy: {replicas: 2}}
+                """);
+        withCluster(QUICKSTART, nodes, 5, throttle -> {
+            belt("up", "-y", QUICKSTART);
+            assertThat(throttle.held()).isEqualTo(nodes.size());
+            belt("stack", "deploy", "-y", "-c", "compose.yaml", "shop");
+            belt("service", "update", "-y", "--env-add", "RELEASE=2", "shop_api");
+            belt("doctor");
+            noTaskFailed(4, 0, "web");
+            noTaskFailed(2, 2, "shop_api");
+            noNodeWasDown(nodes);
 
+            String leader = leaders().getFirst();
+            String other = MANAGERS.get((MANAGERS.indexOf(leader) + 1) % MANAGERS.size());
+            belt("ssh", leader, "--", "kill -9 $(cat /run/belt/beltd.pid)");
+            belt("-n", other, "node", "update", "-y", "--label-add", "after=election", "worker1");
+            assertThat(leaders()).hasSize(1);
+            noTaskFailed(4, 0, "web");
+            System.out.println(logs(MANAGERS));
+        });
+    }
+
+    @Test
+    void tasksThatTakeAllOfAManagersMachineHarmNoOther() throws Throwable {
+        List<String> nodes = List.of("manager1", "worker1");
+        Path file =
+                operator.file(
+                        "belt.yaml",
+                        """
+                        cluster: crowded
+                        provider: local
+                        machines:
+                          - {name: manager1, role: manager, size: 1gb}
+                          - {name: worker1, size: 1gb}
+                        services:
+                          web: {image: hello, ports: ["8080:80"], constraints: [node.role==worker]}
+                        """);
+        withCluster(file.toString(), nodes, 100, _ -> {
+            belt("up", "-y", file.toString());
             String beltd = belt("ssh", "manager1", "--", "cat /run/belt/beltd.pid");
             hog("memory", "manager1", "while :; do tail /dev/zero; echo ended with $?; done");
             hog(
                     "processors",
                     "manager1",
                     "for i in $(seq 32); do while :; do :; done & done; wait");
-            belt("service", "update", "-y", "--env-add", "RELEASE=3", "web");
+            belt("service", "update", "-y", "--env-add", "RELEASE=2", "web");
+            belt("doctor");
             assertThat(belt("logs", "memory")).contains("ended with 137");
             assertThat(belt("ssh", "manager1", "--", "cat /run/belt/beltd.pid")).isEqualTo(beltd);
-            nothingWentWrong(1, 2, "web");
-            doctor.succeeds();
+            noTaskFailed(1, 1, "web");
+            noNodeWasDown(nodes);
         });
-    }
-
-    private static void starve(Throttle throttle) throws InterruptedException {
-        throttle.set(5);
-        Operator.becomes("the starved machines", throttle::held, (long) NODES.size());
     }
 
     private void hog(String name, String node, String script) throws Exception {
@@ -69,7 +101,7 @@ class StarvedIT {
                 script);
     }
 
-    private void nothingWentWrong(int running, int updated, String service) throws Exception {
+    private void noTaskFailed(int running, int updated, String service) throws Exception {
         List<String> states =
                 belt("docker", "service", "ps", "--format", "{{.CurrentState}} {{.Error}}", service)
                         .lines()
@@ -78,14 +110,28 @@ class StarvedIT {
                 .hasSize(running + updated)
                 .allMatch(each -> each.matches("(Running|Shutdown).*"));
         assertThat(states).filteredOn(each -> each.startsWith("Running")).hasSize(running);
-        assertThat(logs())
+    }
+
+    private void noNodeWasDown(List<String> nodes) throws Exception {
+        assertThat(logs(nodes))
                 .contains("became leader")
                 .doesNotContain(" is down: ", "engine is unhealthy");
     }
 
-    private String logs() throws Exception {
-        String cat = "cat /var/log/belt/beltd.log";
-        return belt("-y", "ssh", "manager1", "--", cat) + belt("-y", "ssh", "worker1", "--", cat);
+    private String logs(List<String> nodes) throws Exception {
+        var logs = new StringBuilder();
+        for (String node : nodes) {
+            logs.append(belt("-y", "ssh", node, "--", "cat /var/log/belt/beltd.log"));
+        }
+        return logs.toString();
+    }
+
+    private List<String> leaders() throws Exception {
+        return belt("node", "ls", "--format", "{{.Hostname}} {{.ManagerStatus}}")
+                .lines()
+                .filter(line -> line.endsWith(" Leader"))
+                .map(line -> line.split(" ")[0])
+                .toList();
     }
 
     private String belt(String... words) throws Exception {
@@ -101,26 +147,17 @@ class StarvedIT {
         return result.succeeds().out();
     }
 
-    private void withCluster(ThrowingConsumer<Throttle> test) throws Throwable {
+    private void withCluster(
+            String file, List<String> nodes, int percent, ThrowingConsumer<Throttle> test)
+            throws Throwable {
         Needs.assumeMet();
-        operator.file(
-                FILE,
-                """
-                cluster: starved
-                provider: local
-                machines:
-                  - {name: manager1, role: manager, size: 1gb}
-                  - {name: worker1, size: 1gb}
-                services:
-                  web: {image: hello, ports: ["8080:80"], constraints: [node.role==worker]}
-                """);
-        try (var throttle = new Throttle(100)) {
+        try (var throttle = new Throttle(percent)) {
             test.accept(throttle);
         } catch (AssertionError e) {
-            System.err.println(operator.portrait(NODES));
+            System.err.println(operator.portrait(nodes));
             throw e;
         } finally {
-            operator.belt("down", "-y", "--accept-risk", "data-loss", FILE);
+            operator.belt("down", "-y", "--accept-risk", "data-loss", file);
         }
     }
 }
