@@ -2,7 +2,7 @@ package belt.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.control.constraint.Constraint;
+import belt.control.constraint.Constraints;
 import belt.control.slot.DirtyCheck;
 import belt.control.slot.SlotKey;
 import belt.model.Node;
@@ -16,6 +16,9 @@ import belt.model.TaskState;
 import belt.model.UpdateOrder;
 import belt.model.UpdateStatus;
 import belt.store.View;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
 
 /// Random histories. A failure names its seed; `-Dsimulation.seed=N` runs that one alone, `-Dsimulation.count=N` more of
 /// them.
@@ -185,7 +187,7 @@ class SimulationTest {
     }
 
     private static boolean fits(ServiceSpec spec, Node node) {
-        return Constraint.allMatch(Constraint.parse(spec.task().placement().constraints()), node);
+        return Constraints.allMatch(Constraints.parse(spec.task().placement().constraints()), node);
     }
 
     /// Checks that a task that does not run has a reason, and that no node is suitable.

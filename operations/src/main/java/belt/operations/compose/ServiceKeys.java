@@ -2,9 +2,10 @@ package belt.operations.compose;
 
 import static java.util.Map.entry;
 
-import belt.client.PlacementConstraint;
+import belt.core.Constraint;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -84,7 +85,7 @@ final class ServiceKeys {
             Shape.keys(
                     Map.of(
                             "constraints",
-                            Shape.list(part -> part.read(PlacementConstraint::parse)),
+                            Shape.list(part -> part.read(Constraint::check)),
                             "preferences",
                             Shape.list(Shape.keys(Map.of("spread", Shape.TEXT))),
                             "max_replicas_per_node",

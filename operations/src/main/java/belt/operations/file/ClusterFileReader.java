@@ -1,10 +1,10 @@
 package belt.operations.file;
 
-import belt.client.PlacementConstraint;
 import belt.client.PublishedPort;
 import belt.client.ServiceDraft;
 import belt.core.BeltException;
 import belt.core.ByteSize;
+import belt.core.Constraint;
 import belt.core.FileFailure;
 import belt.core.NodePattern;
 import belt.core.ShellWords;
@@ -14,6 +14,7 @@ import belt.core.yaml.YamlProblem;
 import belt.operations.cluster.PoolRequest;
 import belt.operations.cluster.Providers;
 import belt.provision.system.SystemRelease;
+
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -253,9 +254,7 @@ public final class ClusterFileReader {
                 elements(keys, "ports").map(each -> each.read(PublishedPort::parse)).toList();
         List<String> env = keys.containsKey("env") ? env(part(keys, "env")) : List.of();
         List<String> constraints =
-                elements(keys, "constraints")
-                        .map(each -> each.read(PlacementConstraint::parse))
-                        .toList();
+                elements(keys, "constraints").map(each -> each.read(Constraint::check)).toList();
         Map<String, String> labels =
                 keys.containsKey("labels") ? part(keys, "labels").texts() : Map.of();
         long memoryBytes =

@@ -2,12 +2,13 @@ package belt.operations.relocation;
 
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
+import belt.core.Constraint;
 import belt.net.Cidr;
-import java.util.Locale;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /// A node as it will be after a change.
 ///
@@ -20,9 +21,6 @@ public record PlannedNode(
         Map<String, String> labels,
         @Nullable NodeSummary present,
         long machineMemoryBytes) {
-    private static final String LABELS = "node.labels.";
-    private static final String ENGINE_LABELS = "engine.labels.";
-
     static PlannedNode of(NodeSummary node) {
         return of(node, node.spec());
     }
@@ -54,37 +52,29 @@ public record PlannedNode(
     }
 
     /// Whether it meets a constraint (swarm-semantics §3.4). What a node tells only when it joins may be anything.
-    public boolean mayMeet(String constraint) {
-        int at = constraint.contains("==") ? constraint.indexOf("==") : constraint.indexOf("!=");
-        if (at < 1) {
+    public boolean mayMeet(String text) {
+        Constraint constraint;
+        try {
+            constraint = Constraint.parse(text);
+        } catch (IllegalArgumentException _) {
             return true; // the cluster reports the mistake
         }
-        String key = constraint.substring(0, at).strip();
-        String value = constraint.substring(at + 2).strip();
-        boolean equal = constraint.charAt(at) == '=';
-        Predicate<String> fits = own -> own.equalsIgnoreCase(value) == equal;
-        String lower = key.toLowerCase(Locale.ROOT);
-        return switch (lower) {
-            case "node.role" -> fits.test(manager ? "manager" : "worker");
-            case "node.hostname" -> fits.test(name);
-            case "node.id" -> fits.test(present == null ? "" : present.id());
-            case "node.ip" -> hasAddress(value, equal);
-            case "node.platform.os" -> describes(fits, "Platform", "OS");
-            case "node.platform.arch" -> describes(fits, "Platform", "Architecture");
-            default ->
-                    lower.startsWith(LABELS)
-                            ? fits.test(labels.getOrDefault(key.substring(LABELS.length()), ""))
-                            : lower.startsWith(ENGINE_LABELS)
-                                    && describes(
-                                            fits,
-                                            "Engine",
-                                            "Labels",
-                                            key.substring(ENGINE_LABELS.length()));
+        return switch (constraint.attribute()) {
+            case ROLE -> constraint.accepts(manager ? "manager" : "worker");
+            case HOSTNAME -> constraint.accepts(name);
+            case ID -> constraint.accepts(present == null ? "" : present.id());
+            case IP -> hasAddress(constraint.value(), constraint.equal());
+            case OS -> describes(constraint, "Platform", "OS");
+            case ARCH -> describes(constraint, "Platform", "Architecture");
+            case NODE_LABEL -> constraint.accepts(labels.getOrDefault(constraint.label(), ""));
+            case ENGINE_LABEL -> describes(constraint, "Engine", "Labels", constraint.label());
+            case UNKNOWN -> false;
         };
     }
 
-    private boolean describes(Predicate<String> fits, String... path) {
-        return present == null || fits.test(present.document().object("Description").text(path));
+    private boolean describes(Constraint constraint, String... path) {
+        return present == null
+                || constraint.accepts(present.document().object("Description").text(path));
     }
 
     /// A single address in a constraint is that of a node that exists.

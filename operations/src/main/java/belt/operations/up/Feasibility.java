@@ -3,9 +3,11 @@ package belt.operations.up;
 import belt.client.PublishedPort;
 import belt.client.ServiceDraft;
 import belt.core.BeltException;
+import belt.core.Constraint;
 import belt.operations.file.ClusterFile;
 import belt.operations.file.FileProblem;
 import belt.operations.relocation.PlannedNode;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -134,7 +136,9 @@ public final class Feasibility {
 
     /// Whether a node meets a rule, as far as a file can tell: some keys only the cluster knows.
     private static boolean mayMeet(Candidate node, String rule) {
-        return rule.matches("(?i)\\s*node\\.i[dp]\\s*[=!]=.*")
+        Constraint.Attribute attribute = Constraint.parse(rule).attribute();
+        return attribute == Constraint.Attribute.ID
+                || attribute == Constraint.Attribute.IP
                 || new PlannedNode(node.name(), node.manager(), node.labels(), null, 0)
                         .mayMeet(rule);
     }

@@ -14,6 +14,9 @@ import belt.store.Change;
 import belt.store.Store;
 import belt.store.View;
 import belt.store.Watch;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -26,7 +29,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Rejects tasks whose node no longer meets their service's constraints or has fewer resources (swarm-semantics §1.9).
 /// It changes the observed state, not the desired one: the orchestrator replaces a rejected task like any other.
@@ -152,8 +154,8 @@ public final class ConstraintEnforcer implements ControlLoop {
     private static boolean meets(View view, Task task, ServiceSpec made, Node node) {
         ServiceSpec present =
                 view.service(task.serviceId()).map(service -> service.spec()).orElse(made);
-        return Constraint.allMatch(
-                Constraint.parseStored(present.task().placement().constraints()), node);
+        return Constraints.allMatch(
+                Constraints.parseStored(present.task().placement().constraints()), node);
     }
 
     private Action.TaskReport rejection(Task task) {

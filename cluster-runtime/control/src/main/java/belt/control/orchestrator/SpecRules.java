@@ -1,6 +1,6 @@
 package belt.control.orchestrator;
 
-import belt.control.constraint.Constraint;
+import belt.control.constraint.Constraints;
 import belt.model.ServiceSpec;
 
 /// The requirements of the control loops for a spec; to be checked before it is stored.
@@ -9,6 +9,6 @@ public final class SpecRules {
 
     /// @throws belt.core.BeltException.InvalidInput if a constraint cannot be parsed, with Swarm's text
     public static void check(ServiceSpec spec) {
-        Constraint.parse(spec.task().placement().constraints());
+        Constraints.parse(spec.task().placement().constraints());
     }
 }

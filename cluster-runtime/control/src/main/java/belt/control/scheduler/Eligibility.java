@@ -1,10 +1,12 @@
 package belt.control.scheduler;
 
-import belt.control.constraint.Constraint;
+import belt.control.constraint.Constraints;
+import belt.core.Constraint;
 import belt.model.EngineDescription;
 import belt.model.EngineDescription.Plugin;
 import belt.model.Node;
 import belt.model.Platform;
+
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -78,7 +80,7 @@ final class Eligibility {
     }
 
     boolean constraints(Node node) {
-        return Constraint.allMatch(key.constraints(), node);
+        return Constraints.allMatch(key.constraints(), node);
     }
 
     boolean liveEngine(Node node) {

@@ -1,6 +1,6 @@
 package belt.control.scheduler;
 
-import belt.control.constraint.Constraint;
+import belt.control.constraint.Constraints;
 import belt.model.EndpointSpec;
 import belt.model.EngineDescription.Plugin;
 import belt.model.GenericResource;
@@ -17,6 +17,9 @@ import belt.model.ServiceSpec;
 import belt.model.TaskRuntime;
 import belt.model.TaskSpec;
 import belt.store.SpecNetworks;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -25,7 +28,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /// The requirements of one spec's tasks for a node, computed once, with the counts of these tasks.
 final class Need {
@@ -81,7 +83,7 @@ final class Need {
         eligibility =
                 sets.of(
                         new Eligibility.Key(
-                                Constraint.parseStored(placement.constraints()),
+                                Constraints.parseStored(placement.constraints()),
                                 placement.platforms(),
                                 engine,
                                 engine ? plugins(task) : List.of(),

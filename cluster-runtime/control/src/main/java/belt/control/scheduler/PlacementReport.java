@@ -1,6 +1,7 @@
 package belt.control.scheduler;
 
-import belt.control.constraint.Constraint;
+import belt.control.constraint.Constraints;
+import belt.core.Constraint;
 import belt.core.NaturalOrder;
 import belt.model.Availability;
 import belt.model.Node;
@@ -11,6 +12,7 @@ import belt.model.Service;
 import belt.model.Task;
 import belt.store.SpecNetworks;
 import belt.store.View;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -72,7 +74,7 @@ public final class PlacementReport {
             case RESOURCES -> missing(table, index, need);
             case CONSTRAINTS ->
                     need.eligibility.key.constraints().stream()
-                            .filter(each -> !each.matches(node))
+                            .filter(each -> !Constraints.matches(each, node))
                             .map(each -> unmet(each, node))
                             .toList();
             case PLATFORM ->
@@ -137,7 +139,7 @@ public final class PlacementReport {
 
     private static Obstacle unmet(Constraint constraint, Node node) {
         String summary = "constraint " + constraint.text() + " is not met";
-        String value = constraint.valueOf(node);
+        String value = Constraints.valueOf(constraint, node);
         return new Obstacle(
                 summary,
                 summary + ": it has " + (value.isEmpty() ? "no such value" : value),

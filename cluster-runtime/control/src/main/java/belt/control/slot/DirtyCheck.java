@@ -1,6 +1,6 @@
 package belt.control.slot;
 
-import belt.control.constraint.Constraint;
+import belt.control.constraint.Constraints;
 import belt.model.EndpointMode;
 import belt.model.EndpointSpec;
 import belt.model.Node;
@@ -8,8 +8,10 @@ import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.store.View;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /// Whether a task matches its service's current spec (swarm-semantics §2.4). Labels, the number of replicas and the
 /// update settings do not matter; the placement matters only where the task's node no longer meets it.
@@ -59,8 +61,8 @@ public enum DirtyCheck {
     }
 
     private static boolean meets(ServiceSpec present, Node node) {
-        return Constraint.allMatch(
-                Constraint.parseStored(present.task().placement().constraints()), node);
+        return Constraints.allMatch(
+                Constraints.parseStored(present.task().placement().constraints()), node);
     }
 
     private static EndpointSpec endpoint(ServiceSpec spec) {

@@ -1,8 +1,9 @@
 package belt.control.slot;
 
 import belt.control.allocator.PortAllocator;
-import belt.control.constraint.Constraint;
+import belt.control.constraint.Constraints;
 import belt.core.BeltException;
+import belt.core.Constraint;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.PortConfig;
@@ -12,6 +13,11 @@ import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskRuntime;
 import belt.store.Store;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,9 +25,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The orchestrator's view of the store: the nodes, the services with their slots, and the specs from which tasks were
 /// created. Updated only by the orchestrator.
@@ -41,7 +44,7 @@ public final class OrchestratorState {
 
         Specs(Service service) {
             present = service.specVersion();
-            constraints = Constraint.parseStored(service.spec().task().placement().constraints());
+            constraints = Constraints.parseStored(service.spec().task().placement().constraints());
         }
     }
 
@@ -110,7 +113,7 @@ public final class OrchestratorState {
 
     /// Whether the node meets the service's present constraints.
     public boolean meetsConstraints(Service service, Node node) {
-        return Constraint.allMatch(specs(service).constraints, node);
+        return Constraints.allMatch(specs(service).constraints, node);
     }
 
     /// Whether the task matches its service's current spec.

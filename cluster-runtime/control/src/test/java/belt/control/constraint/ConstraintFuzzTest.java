@@ -4,8 +4,10 @@ import belt.core.BeltException;
 import belt.core.codec.RecordCodec;
 import belt.core.testkit.Fuzz;
 import belt.model.Node;
-import java.util.List;
+
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 class ConstraintFuzzTest {
     @Test
@@ -19,6 +21,6 @@ class ConstraintFuzzTest {
                                 "engine.labels.x==1"),
                         List.of("==", "!=", "/99", ".", "node.platform.os==", "999"),
                         BeltException.InvalidInput.class)
-                .read(text -> Constraint.parse(text).matches(node));
+                .read(text -> Constraints.matches(Constraints.parse(text), node));
     }
 }

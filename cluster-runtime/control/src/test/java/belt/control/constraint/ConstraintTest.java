@@ -5,19 +5,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.Specs;
 import belt.core.BeltException;
+import belt.core.Constraint;
 import belt.model.Node;
-import java.util.List;
-import java.util.Map;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+import java.util.Map;
 
 class ConstraintTest {
     private final Node node =
             Specs.node("Node1", Map.of("zone", "A", "Tier", "1"), Specs.resources(1, 512));
 
     private boolean matches(String text) {
-        return Constraint.parse(text).matches(node);
+        return Constraints.matches(Constraints.parse(text), node);
     }
 
     @ParameterizedTest
@@ -55,17 +58,18 @@ class ConstraintTest {
 
     @Test
     void splitsAtTheFirstDoubleEqualSign() {
-        assertThatThrownBy(() -> Constraint.parse("node.id==a==b"))
+        assertThatThrownBy(() -> Constraints.parse("node.id==a==b"))
                 .hasMessage("value 'a==b' is invalid");
-        assertThatThrownBy(() -> Constraint.parse("node.id!=a==b"))
+        assertThatThrownBy(() -> Constraints.parse("node.id!=a==b"))
                 .hasMessage("key 'node.id!=a' is invalid");
     }
 
     @Test
     void ignoresInvalidConstraintsOfAStoredSpec() {
-        assertThat(Constraint.parseStored(List.of("node.role==worker")))
-                .containsExactly(new Constraint("node.role", true, "worker"));
-        assertThat(Constraint.parseStored(List.of("node.role==worker", "node.id"))).isEmpty();
+        assertThat(Constraints.parseStored(List.of("node.role==worker")))
+                .containsExactly(
+                        new Constraint("node.role", Constraint.Attribute.ROLE, true, "worker"));
+        assertThat(Constraints.parseStored(List.of("node.role==worker", "node.id"))).isEmpty();
     }
 
     @ParameterizedTest
@@ -78,7 +82,7 @@ class ConstraintTest {
         "node.id==a&b, 'value ''a&b'' is invalid'",
     })
     void refusesWithSwarmsTexts(String text, String message) {
-        assertThatThrownBy(() -> Constraint.parse(text))
+        assertThatThrownBy(() -> Constraints.parse(text))
                 .isInstanceOf(BeltException.InvalidInput.class)
                 .hasMessage(message);
     }

@@ -1,5 +1,6 @@
 package belt.http.check;
 
+import belt.core.Constraint;
 import belt.http.dto.Rpc;
 import belt.model.ContainerSpec;
 import belt.model.FileKind;
@@ -11,6 +12,9 @@ import belt.model.RestartPolicy;
 import belt.model.TaskRuntime;
 import belt.model.TaskSpec;
 import belt.model.TemplateField;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /// Validates task templates.
 final class TaskCheck {
@@ -34,7 +37,7 @@ final class TaskCheck {
         resources(task.limits());
         resources(task.reservations());
         restart(task.restart());
-        Constraints.check(task.placement().constraints());
+        task.placement().constraints().forEach(TaskCheck::constraint);
         if (task.placement().maxReplicas() < 0) {
             throw Rpc.invalidArgument("TaskSpec: max replicas per node cannot be negative");
         }
@@ -200,6 +203,15 @@ final class TaskCheck {
                             "ContainerSpec: duplicate mount point: " + kind.path(file.target()));
                 }
             }
+        }
+    }
+
+    /// SwarmKit's errors have no code here, hence status 500.
+    private static void constraint(String text) {
+        try {
+            Constraint.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw Rpc.unknown(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.http.dto.Fields;
 import belt.http.dto.ServiceSpecReader;
 import belt.http.server.ApiError;
-import java.nio.charset.StandardCharsets;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.charset.StandardCharsets;
 
 class ServiceCheckTest {
     private static void check(String name, String container, String task, String service) {
@@ -169,6 +171,7 @@ class ServiceCheckTest {
             textBlock =
                     """
                     node.role=x      | constraint expected one operator from ==, !=
+                    node.labels.a==ü | value 'ü' is invalid
                     n!de==x          | key 'n!de' is invalid
                     node.role==      | value '' is invalid
                     """)
