@@ -1,6 +1,7 @@
 package belt.client;
 
 import belt.core.BeltException;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -44,6 +45,11 @@ final class ApiFailure {
                             place + ": " + said);
             default -> of(said, place);
         };
+    }
+
+    /// Whether a node refused a request about the cluster because it is no manager.
+    static boolean isNoManager(BeltException.Unreachable problem) {
+        return String.valueOf(problem.getMessage()).contains("This node is not a swarm manager");
     }
 
     /// Whether an update was refused because the object has a newer version.

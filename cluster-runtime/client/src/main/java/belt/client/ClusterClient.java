@@ -2,6 +2,7 @@ package belt.client;
 
 import belt.core.BeltException;
 import belt.core.Secret;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
@@ -61,6 +62,13 @@ public final class ClusterClient implements AutoCloseable {
             Patience patience,
             String command) {
         return new ClusterClient(new Wire(credentials, address, port, route, patience, command));
+    }
+
+    /// This client with its connections, for a manager that may be demoted at any moment.
+    ///
+    /// @param manager finds the one that gets the requests about the cluster then
+    public ClusterClient orElse(Supplier<ClusterClient> manager) {
+        return new ClusterClient(new Wire(wire, () -> manager.get().wire));
     }
 
     /// `10.77.1.1:2376`.

@@ -1,6 +1,9 @@
 package belt.client;
 
 import belt.core.BeltException;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -12,8 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateExpiredException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
 import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
 
 /// Requests to one node's API. Connections are reused; several threads may send requests concurrently, each on its own
 /// connection. The lock guards only the idle connections and is not held during I/O.
@@ -40,12 +45,15 @@ final class Wire implements AutoCloseable {
         }
     }
 
+    private static final int MAX_MANAGERS = 3;
+
     private final Credentials credentials;
     private final InetSocketAddress address;
     private final Route route;
     private final Patience usual;
     private final String command;
-    private final Deque<Connection> idle = new ArrayDeque<>();
+    private final Deque<Connection> idle;
+    private final @Nullable Supplier<Wire> manager;
 
     /// @param command sent with changes, for the cluster's history; empty for none
     Wire(
@@ -65,6 +73,36 @@ final class Wire implements AutoCloseable {
         this.credentials = credentials;
         this.address = new InetSocketAddress(host, port);
         this.usual = usual;
+        this.idle = new ArrayDeque<>();
+        this.manager = null;
+    }
+
+    /// The same connections.
+    ///
+    /// @param manager gets the requests that this node refuses because it is no manager any more
+    Wire(Wire node, Supplier<Wire> manager) {
+        this.credentials = node.credentials;
+        this.address = node.address;
+        this.route = node.route;
+        this.usual = node.usual;
+        this.command = node.command;
+        this.idle = node.idle;
+        this.manager = manager;
+    }
+
+    /// A refused request has changed nothing, so a change may be sent again too.
+    private <T> T atAManager(Function<Wire, T> request) {
+        Wire asked = this;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return request.apply(asked);
+            } catch (BeltException.Unreachable e) {
+                if (manager == null || attempt == MAX_MANAGERS || !ApiFailure.isNoManager(e)) {
+                    throw e;
+                }
+                asked = manager.get();
+            }
+        }
     }
 
     String place() {
@@ -82,6 +120,10 @@ final class Wire implements AutoCloseable {
     }
 
     Reply ask(String method, String path, byte[] body, String more, Patience patience) {
+        return atAManager(node -> node.askHere(method, path, body, more, patience));
+    }
+
+    private Reply askHere(String method, String path, byte[] body, String more, Patience patience) {
         boolean question = method.equals("GET");
         Connection connection = question ? takeIdle() : takeAlive();
         if (connection != null) {
@@ -130,6 +172,10 @@ final class Wire implements AutoCloseable {
 
     /// Requests an endless stream. Closing it ends the request.
     InputStream stream(String path) {
+        return atAManager(node -> node.streamHere(path));
+    }
+
+    private InputStream streamHere(String path) {
         Connection connection = connect(usual);
         try {
             Connection.Answer answer =

@@ -21,6 +21,9 @@ import belt.operations.state.ClusterState;
 import belt.operations.state.SecretWords;
 import belt.provider.IpAddress;
 import belt.provider.Machine;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -36,7 +39,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// The APIs of a cluster's machines, and which of them to ask: the nodes given with `--host`, else the active node,
 /// else any that answers. Close it to end its connections.
@@ -238,10 +240,26 @@ public final class Apis implements AutoCloseable {
                 .isAfter(from.plus(Duration.between(from, until).dividedBy(2)));
     }
 
-    /// A manager to ask about the cluster.
+    /// A manager to ask about the cluster. If it is demoted, its client asks another one.
     ///
     /// @throws BeltException.Unreachable if no node answers, or none that answers is a manager
     public Reached manager() throws InterruptedException {
+        Reached found = searchManager();
+        return new Reached(
+                found.machine(), found.client().orElse(this::nextManager), found.standing());
+    }
+
+    private ClusterClient nextManager() {
+        try {
+            return searchManager().client();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new BeltException.OperationFailed(
+                    CoreProblem.INTERRUPTED, "interrupted while a manager was looked for", e);
+        }
+    }
+
+    private Reached searchManager() throws InterruptedException {
         Reached first = reach(HEAD_START);
         if (first.manager()) {
             return first;
