@@ -3,12 +3,16 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClusterClient;
+import belt.client.TaskSummary;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.operations.monitor.MonitorStack;
-import java.nio.file.Path;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.Map;
 
 /// The tokens and the CA of a real cluster.
 class SwarmCommandsTest {
@@ -84,6 +88,36 @@ class SwarmCommandsTest {
             api.setClusterLabel(MonitorStack.PUSH_LABEL, "http://127.0.0.1:1/write?db=a&p=hunter2");
             assertThat(api.cluster().toString()).contains("hunter2");
             assertThat(api.info().toString()).contains("shop").doesNotContain("hunter2");
+        }
+    }
+
+    @Test
+    void whyEndsWithTheLastLogLineOfTheTaskThatFailed() {
+        try (var world = ServedWorld.in(folder, 1)) {
+            BeltRun run = world.run();
+            TestCluster cluster = world.served().nodes();
+            run.belt(
+                    0,
+                    "service",
+                    "create",
+                    "-d",
+                    "--name",
+                    "web",
+                    "--restart-condition",
+                    "none",
+                    "hello");
+            Await.until(
+                    "a task runs",
+                    () -> cluster.api().tasks(Map.of()).stream().anyMatch(TaskSummary::running));
+            var task = cluster.tasks().running().getFirst();
+            task.print("cannot open /data/shop.db");
+            task.print("");
+            task.exit(3);
+            Await.until(
+                    "it has failed",
+                    () -> cluster.api().tasks(Map.of()).stream().noneMatch(TaskSummary::running));
+            run.belt(0, "why", "web");
+            assertThat(run.out).endsWith("  its last log line: cannot open /data/shop.db\n");
         }
     }
 }

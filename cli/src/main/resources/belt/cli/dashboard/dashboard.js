@@ -26,8 +26,7 @@ function showSummary() {
   const managers = board.nodes.filter(each => each.manager);
   const leader = managers.find(each => each.manager === 'leader');
   const down = board.nodes.filter(each => each.sign === 'down').length;
-  const running = board.services.reduce((sum, each) => sum + each.running, 0);
-  const desired = board.services.reduce((sum, each) => sum + each.desired, 0);
+  const {running, desired} = board;
   byId('facts').replaceChildren(
     make('li', '', `leader ${board.outage ? 'unknown' : leader ? leader.name : 'none'} of ${count(managers.length, 'manager')}`),
     make('li', down ? 'bad' : '', count(board.nodes.length, 'node') + (down ? `, ${down} down` : '')),
@@ -37,15 +36,15 @@ function showSummary() {
 function showAge() {
   const age = byId('age');
   const silent = Date.now() - received > 30000;
-  const text = silent ? 'belt dashboard has ended' : board.outage ? `figures of ${time(board.at)}` : 'live';
+  const text = silent ? 'belt dashboard has ended' : board.outage ? `state of ${time(board.at)}` : 'live';
   if (age.textContent !== text) age.textContent = text;
   age.classList.toggle('old', silent || Boolean(board.outage));
 }
 
-const MOST_PROBLEMS = 8;
+const MAX_PROBLEMS = 8;
 
 function showProblems() {
-  const rows = board.problems.slice(0, MOST_PROBLEMS).map(problem => {
+  const rows = board.problems.slice(0, MAX_PROBLEMS).map(problem => {
     const row = make('li');
     row.append(make(problem.severe ? 'strong' : 'span', problem.severe ? 'bad' : 'notice', problem.what));
     if (problem.why) row.append(': ' + problem.why);
@@ -53,7 +52,7 @@ function showProblems() {
     return row;
   });
   if (!rows.length) rows.push(make('li', 'good', '✓ Nothing is wrong.'));
-  const more = board.problems.length - MOST_PROBLEMS;
+  const more = board.problems.length - MAX_PROBLEMS;
   if (more > 0) rows.push(make('li', 'dim', `and ${more} more`));
   replaceIfChanged(byId('problems'), rows);
 }
@@ -200,17 +199,20 @@ function showServices() {
     const done = job ? service.completed : service.running;
     const all = job ? service.completed + service.desired : service.desired;
     const row = make('tr');
-    const name = make('th', '', service.name);
+    const name = make('th');
     name.scope = 'row';
-    name.title = service.image;
+    const link = make('button', 'link', service.name);
+    link.title = service.image;
+    link.dataset.service = service.name;
+    name.append(link);
     const tasks = make('td', service.incomplete ? 'bad' : '');
     const bar = make('progress', service.incomplete ? 'bad' : '');
     bar.max = Math.max(1, all);
     bar.value = all ? done : 1;
     bar.setAttribute('aria-label', `tasks of ${service.name}`);
     tasks.append(bar, `${done.toLocaleString('en')} of ${all.toLocaleString('en')}`);
-    const error = make('td', 'dim', service.trouble ? `${time(service.troubleAt)} ${service.trouble}` : '');
-    row.append(name, tasks, make('td', '', service.updateText), error);
+    const error = make('td', 'dim error', service.trouble ? `${time(service.troubleAt)} ${service.trouble}` : '');
+    row.append(name, tasks, make('td', 'update', service.updateText), error);
     return row;
   });
   if (!rows.length) {
@@ -221,30 +223,43 @@ function showServices() {
   replaceIfChanged(byId('services'), rows);
 }
 
-function plot(title, samples, column, className) {
+/** One measure over time, or a line of text where it never changed. */
+function plot(title, samples, column, className, summary) {
   const values = samples.map(sample => sample[column]);
-  const most = Math.max(1, ...values);
-  const [first, last] = [samples[0][0], samples[samples.length - 1][0]];
+  const max = Math.max(...values);
   const figure = make('figure', className);
   const caption = make('figcaption');
-  caption.append(make('span', '', title), make('span', '', `now ${values[values.length - 1].toLocaleString('en')}, most ${Math.max(...values).toLocaleString('en')}`));
+  const flat = values.every(value => value === max);
+  caption.append(make('span', '', title), make('span', '', flat && !max ? 'none' : flat ? `${grouped(max)} throughout` : summary(values)));
+  figure.append(caption);
+  if (flat) return figure;
+  const [first, last] = [samples[0][0], samples[samples.length - 1][0]];
   const drawing = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   drawing.setAttribute('viewBox', '0 0 1000 100');
   drawing.setAttribute('preserveAspectRatio', 'none');
   drawing.setAttribute('aria-hidden', 'true');
   const line = document.createElementNS('http://www.w3.org/2000/svg', 'polyline');
   line.setAttribute('points', samples.map(sample =>
-    `${(1000 * (sample[0] - first) / Math.max(1, last - first)).toFixed(1)},${(97 - 92 * sample[column] / most).toFixed(1)}`).join(' '));
+    `${(1000 * (sample[0] - first) / Math.max(1, last - first)).toFixed(1)},${(97 - 92 * sample[column] / max).toFixed(1)}`).join(' '));
   drawing.append(line);
-  figure.append(caption, drawing);
+  const axis = make('div', 'axis');
+  const label = seconds => time(seconds * 1000).slice(0, last - first < 600 ? 8 : 5);
+  axis.append(...[0, 0.5, 1].map(share => make('span', '', label(first + share * (last - first)))));
+  figure.append(drawing, axis);
   return figure;
 }
 
 function showTrend() {
-  const samples = board.samples;
-  byId('trend').replaceChildren(...(samples.length < 2
-    ? [make('p', 'dim', 'The first figures come after twenty seconds.')]
-    : [plot('running tasks', samples, 3, ''), plot('failed tasks', samples, 4, 'failures'), plot('nodes down', samples, 2, 'failures')]));
+  // the present is the last point, so that the charts agree with the summary
+  const down = board.nodes.filter(each => each.sign === 'down').length;
+  const now = Math.floor(board.at / 1000);
+  const samples = [...board.samples.filter(sample => sample[0] < now), [now, board.nodes.length, down, board.running, 0]];
+  const level = values => `now ${grouped(values[values.length - 1])}, at most ${grouped(Math.max(...values))}`;
+  const total = values => `${grouped(values.reduce((sum, each) => sum + each))} in all`;
+  byId('trend').replaceChildren(
+    plot('running tasks', samples, 3, '', level),
+    plot('failed tasks', samples, 4, 'failures', total),
+    plot('nodes down', samples, 2, 'failures', level));
 }
 
 function showPaths() {
@@ -291,8 +306,56 @@ function showEvents() {
   replaceIfChanged(byId('events'), rows);
 }
 
+// ---- the tasks and reasons of one service or node ----
+
+/** The query of what the dialog shows; empty while it is closed. */
+let detailed = '';
+let asking = false;
+
+function taskTable(details) {
+  const head = make('tr');
+  head.append(...['Task', 'Node', 'Since', 'State'].map(title => make('th', '', title)));
+  const table = make('table');
+  table.append(head, ...details.tasks.map(task => {
+    const row = make('tr');
+    row.append(make('td', '', task.name), make('td', '', task.node), make('td', 'dim', time(task.since)), make('td', task.failed ? 'bad' : '', task.state));
+    return row;
+  }));
+  return table;
+}
+
+async function showDetails() {
+  const query = detailed;
+  if (!query || asking) return;
+  asking = true;
+  let parts;
+  try {
+    const answer = await fetch(`/details?${query}`);
+    if (!answer.ok) throw new Error(await answer.text());
+    const details = await answer.json();
+    const next = make('p', 'dim', details.more ? `and ${count(details.more, 'task')} more: ` : 'next: ');
+    next.append(make('code', '', details.next));
+    parts = [make('p', '', details.state), ...details.reasons.map(reason => make('p', 'notice', reason)), ...(details.tasks.length ? [taskTable(details)] : []), next];
+  } catch (error) {
+    parts = [make('p', 'bad', error.message)];
+  }
+  asking = false;
+  if (query === detailed) replaceIfChanged(byId('details-body'), parts);
+  else showDetails();
+}
+
+function openDetails(event) {
+  const {id, service} = event.target.dataset;
+  if (!id && !service) return;
+  detailed = id ? `node=${id}` : `service=${encodeURIComponent(service)}`;
+  byId('details-title').textContent = id ? `Node ${board.nodes.find(node => node.id === id).name}` : `Service ${service}`;
+  replaceIfChanged(byId('details-body'), [make('p', 'dim', 'Asking the managers.')]);
+  byId('details').showModal();
+  showDetails();
+}
+
 function show() {
-  [showSummary, showAge, showProblems, showGroups, showMap, showServices, showTrend, showPaths, showEvents].forEach(each => each());
+  [showSummary, showAge, showProblems, showGroups, showMap, showServices, showTrend, showPaths, showEvents, showDetails].forEach(each => each());
 }
 
 async function follow() {
@@ -315,6 +378,9 @@ byId('find').addEventListener('input', showMap);
 byId('map').addEventListener('pointerover', point);
 byId('map').addEventListener('focusin', point);
 byId('map').addEventListener('keydown', move);
+byId('map').addEventListener('click', openDetails);
+byId('services').addEventListener('click', openDetails);
+byId('details').addEventListener('close', () => { detailed = ''; });
 document.addEventListener('keydown', event => {
   if (event.key === '/' && event.target !== byId('find')) {
     event.preventDefault();

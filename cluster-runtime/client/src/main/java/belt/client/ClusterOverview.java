@@ -1,10 +1,11 @@
 package belt.client;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /// What a dashboard shows of the cluster.
 ///
@@ -14,6 +15,18 @@ public record ClusterOverview(List<Node> nodes, List<Service> services, List<Sam
         nodes = List.copyOf(nodes);
         services = List.copyOf(services);
         samples = List.copyOf(samples);
+    }
+
+    /// The tasks that run, which is also the sum over the nodes.
+    public long running() {
+        return services.stream().mapToLong(Service::running).sum();
+    }
+
+    /// The tasks that should. None of a job is missing, and none that an update has not stopped yet makes up for another.
+    public long desired() {
+        return services.stream()
+                .mapToLong(each -> each.incomplete() ? each.desired() : each.running())
+                .sum();
     }
 
     /// A node.

@@ -1,6 +1,7 @@
 package belt.operations.dashboard;
 
 import belt.client.EventStream.Event;
+
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,7 +19,9 @@ public final class EventText {
         if (event.type().equals("task")) {
             String where = attributes.containsKey("node") ? " on " + attributes.get("node") : "";
             String error = attributes.containsKey("error") ? ": " + attributes.get("error") : "";
-            return subject + " " + past(event.action()) + where + error;
+            // the slot of a global service is its node's id, and the node is named already
+            String task = where.isEmpty() ? subject : subject.replaceFirst("\\.[a-z0-9]{25}$", "");
+            return task + " " + past(event.action()) + where + error;
         }
         String changes = changes(attributes);
         return subject + (changes.isEmpty() ? " " + past(event.action()) : ": " + changes);

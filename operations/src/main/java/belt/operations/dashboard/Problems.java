@@ -7,6 +7,7 @@ import belt.core.Words;
 import belt.operations.doctor.Cause;
 import belt.operations.doctor.Diagnosis;
 import belt.operations.doctor.Finding;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,8 +19,8 @@ import java.util.stream.Collectors;
 
 /// Concludes what is wrong from what a dashboard knows. Pure functions.
 record Problems(Board board) {
-    /// A failure of a service that is complete again is shown for so long.
-    private static final Duration RECENT = Duration.ofMinutes(10);
+    /// A failure of a service that is complete again is shown for so long: one that fails again and again is complete in between.
+    private static final Duration RECENT = Duration.ofSeconds(30);
 
     private static final int NAMED = 3;
 

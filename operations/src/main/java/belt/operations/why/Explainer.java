@@ -1,6 +1,7 @@
 package belt.operations.why;
 
 import belt.client.ClusterClient;
+import belt.client.LogStream;
 import belt.client.NodeSummary;
 import belt.client.NodeVerdict;
 import belt.client.ServiceSummary;
@@ -9,6 +10,8 @@ import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.Words;
 import belt.operations.state.StateProblem;
+
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +30,13 @@ public final class Explainer {
 
     /// For a node, the scheduler is asked about so many incomplete services.
     private static final int MAX_SERVICES = 20;
+
+    /// The last of these lines that is not blank is shown, up to so many characters.
+    private static final int LOG_TAIL = 5;
+
+    private static final int MAX_LOG_LINE = 300;
+
+    private static final int MAX_TASKS = 100;
 
     private final ClusterClient client;
     private final List<ServiceSummary> services;
@@ -54,6 +64,47 @@ public final class Explainer {
                 .or(() -> found(() -> client.requireTask(name)).map(this::task))
                 .or(() -> found(() -> client.requireNode(name)).map(this::node))
                 .orElseThrow(() -> unknown(name));
+    }
+
+    /// @param name a service's
+    public Details serviceDetails(String name) {
+        ServiceSummary service = findService(name).orElseThrow(() -> unknown(name));
+        return details(service(service), tasks("service", service.id()));
+    }
+
+    /// @param id a node's
+    public Details nodeDetails(String id) {
+        NodeSummary node =
+                nodes.stream()
+                        .filter(each -> each.id().equals(id))
+                        .findFirst()
+                        .orElseThrow(() -> unknown(id));
+        return details(node(node), tasks("node", id));
+    }
+
+    private Details details(Explanation explanation, List<TaskSummary> tasks) {
+        List<Details.Task> shown =
+                tasks.stream()
+                        .sorted(
+                                Comparator.comparing((TaskSummary task) ->
+                                                Reasons.isLate(task) ? 0 : task.running() ? 1 : 2)
+                                        .thenComparing(
+                                                task ->
+                                                        task.running()
+                                                                ? Instant.MAX
+                                                                : task.state().since(),
+                                                Comparator.reverseOrder())
+                                        .thenComparingLong(TaskSummary::slot))
+                        .limit(MAX_TASKS)
+                        .map(task ->
+                                new Details.Task(
+                                        name(task),
+                                        hostname(task).orElse(""),
+                                        Reasons.state(task),
+                                        Reasons.hasFailed(task),
+                                        task.state().since()))
+                        .toList();
+        return new Details(explanation, shown, tasks.size() - shown.size());
     }
 
     private Optional<ServiceSummary> findService(String nameOrId) {
@@ -120,7 +171,7 @@ public final class Explainer {
                 tasks("service", service.id()).stream()
                         .filter(each -> slot(each).equals(slot(task)))
                         .toList();
-        String error = Reasons.hasFailed(task) ? ": " + task.state().error() : "";
+        String error = Reasons.hasFailed(task) ? Reasons.error(task) : "";
         return ofTasks("task", name(task), task.state().word() + on(task) + error, service, ofSlot);
     }
 
@@ -147,6 +198,9 @@ public final class Explainer {
             reasons.add("its restart policy allows no further attempt");
         }
         reasons.addAll(Reasons.ofPlacement(verdicts));
+        Reasons.findLastFailed(tasks)
+                .flatMap(this::findLastLogLine)
+                .ifPresent(line -> reasons.add("its last log line: " + line));
         boolean logged = tasks.stream().anyMatch(task -> task.state().word().equals("failed"));
         return new Explanation(
                 kind,
@@ -155,6 +209,26 @@ public final class Explainer {
                 reasons,
                 verdicts,
                 (logged ? "belt logs " : "belt service ps ") + service.name());
+    }
+
+    /// Empty too if its node is down or the logs cannot be read: the explanation stands without them.
+    private Optional<String> findLastLogLine(TaskSummary task) {
+        if (!task.state().word().equals("failed")
+                || nodes.stream()
+                        .noneMatch(node -> node.id().equals(task.nodeId()) && node.ready())) {
+            return Optional.empty();
+        }
+        String last = "";
+        try (LogStream lines = client.taskLogs(task.id(), LOG_TAIL, false)) {
+            for (var line = lines.next(); line.isPresent(); line = lines.next()) {
+                last = line.get().text().isBlank() ? last : line.get().text().strip();
+            }
+        } catch (BeltException _) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                        last.length() > MAX_LOG_LINE ? last.substring(0, MAX_LOG_LINE) + "…" : last)
+                .filter(line -> !line.isEmpty());
     }
 
     private Explanation node(NodeSummary node) {
@@ -233,10 +307,13 @@ public final class Explainer {
     }
 
     private String on(TaskSummary task) {
+        return hostname(task).map(name -> " on " + name).orElse("");
+    }
+
+    private Optional<String> hostname(TaskSummary task) {
         return nodes.stream()
                 .filter(node -> node.id().equals(task.nodeId()))
                 .findFirst()
-                .map(node -> " on " + node.hostname())
-                .orElse("");
+                .map(NodeSummary::hostname);
     }
 }

@@ -4,12 +4,14 @@ import belt.client.NodeVerdict;
 import belt.client.NodeVerdict.Obstacle;
 import belt.client.TaskSummary;
 import belt.core.Words;
+
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -61,19 +63,30 @@ final class Reasons {
                                 tasks.stream().filter(Reasons::isLate).map(Reasons::state),
                                 count -> Words.count(count, "task") + " "));
         List<TaskSummary> failed = tasks.stream().filter(Reasons::hasFailed).toList();
-        failed.stream()
-                .max(Comparator.comparing(task -> task.state().since()))
+        findLastFailed(tasks)
                 .ifPresent(last ->
                         lines.add(
-                                "%s failed, the last was %s at %s: %s"
+                                "%s failed, the last was %s at %s%s"
                                         .formatted(
                                                 Words.count(failed.size(), "task"),
                                                 place.apply(last),
                                                 last.state()
                                                         .since()
                                                         .truncatedTo(ChronoUnit.SECONDS),
-                                                last.state().error())));
+                                                error(last))));
         return lines;
+    }
+
+    static Optional<TaskSummary> findLastFailed(List<TaskSummary> tasks) {
+        return tasks.stream()
+                .filter(Reasons::hasFailed)
+                .max(Comparator.comparing(task -> task.state().since()));
+    }
+
+    /// A task's error with a colon in front; empty if it has none.
+    static String error(TaskSummary task) {
+        String error = task.state().error().replaceFirst("[:\\s]+$", "");
+        return error.isEmpty() ? "" : ": " + error;
     }
 
     static boolean hasFailed(TaskSummary task) {
@@ -84,7 +97,7 @@ final class Reasons {
         return isLate(task) && Set.of("new", "pending").contains(task.state().word());
     }
 
-    private static boolean isLate(TaskSummary task) {
+    static boolean isLate(TaskSummary task) {
         return Set.of("ready", "running", "complete").contains(task.desired())
                 && !task.running()
                 && !hasFailed(task)
@@ -97,7 +110,7 @@ final class Reasons {
         if (state.word().equals("ready") && task.desired().equals("ready")) {
             return "ready: it starts after the restart delay";
         }
-        return state.error().isEmpty() ? state.word() : state.word() + ": " + state.error();
+        return state.word() + error(task);
     }
 
     /// Equal texts once, the most frequent first.

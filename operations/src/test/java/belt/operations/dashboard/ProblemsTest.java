@@ -6,11 +6,13 @@ import belt.client.ClusterOverview;
 import belt.client.ClusterOverview.Node;
 import belt.client.ClusterOverview.Service;
 import belt.client.ClusterOverview.Trouble;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 
 class ProblemsTest {
     private static final Instant NOW = Instant.parse("2026-05-04T12:00:00Z");
@@ -69,8 +71,8 @@ class ProblemsTest {
 
     @Test
     void aServiceTellsItsLatestError() {
-        var now = new Trouble("web.2", "a", "exit 1", NOW.minusSeconds(60));
-        var earlier = new Trouble("web.2", "a", "exit 1", NOW.minusSeconds(3600));
+        var now = new Trouble("web.2", "a", "exit 1", NOW.minusSeconds(10));
+        var earlier = new Trouble("web.2", "a", "exit 1", NOW.minusSeconds(60));
         assertThat(of(List.of(), web(2, "", now)))
                 .containsExactly("web: 2 of 3 tasks run | web.2 on a: exit 1 | belt why web");
         assertThat(of(List.of(), web(3, "", now)))

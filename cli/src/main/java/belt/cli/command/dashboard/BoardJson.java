@@ -11,6 +11,9 @@ import belt.operations.dashboard.NodeGroups;
 import belt.operations.dashboard.Problem;
 import belt.operations.doctor.Diagnosis;
 import belt.operations.doctor.Path;
+import belt.operations.why.Details;
+import belt.operations.why.Explanation;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +34,8 @@ final class BoardJson {
         data.put("problems", board.problems().stream().map(BoardJson::problem).toList());
         data.put("nodes", nodes.stream().map(BoardJson::node).toList());
         data.put("services", board.overview().services().stream().map(BoardJson::service).toList());
+        data.put("running", board.overview().running());
+        data.put("desired", board.overview().desired());
         data.put("samples", board.overview().samples().stream().map(BoardJson::sample).toList());
         data.put("events", board.events().stream().map(BoardJson::event).toList());
         Diagnosis diagnosis = board.diagnosis();
@@ -38,6 +43,31 @@ final class BoardJson {
             data.put("paths", paths(diagnosis));
         }
         return data;
+    }
+
+    static Map<String, Object> of(Details details) {
+        Explanation why = details.explanation();
+        return Map.of(
+                "name", why.name(),
+                "state", why.state(),
+                "reasons", why.reasons(),
+                "next", why.next(),
+                "more", details.more(),
+                "tasks",
+                        details.tasks().stream()
+                                .map(task ->
+                                        Map.of(
+                                                "name",
+                                                task.name(),
+                                                "node",
+                                                task.node(),
+                                                "state",
+                                                task.state(),
+                                                "failed",
+                                                task.failed(),
+                                                "since",
+                                                task.since().toEpochMilli()))
+                                .toList());
     }
 
     private static Map<String, Object> problem(Problem problem) {

@@ -10,8 +10,12 @@ import belt.cli.output.Result;
 import belt.cli.output.View;
 import belt.cli.term.FullScreen;
 import belt.client.ClusterOverview.Node;
+import belt.operations.api.Apis;
 import belt.operations.dashboard.Board;
 import belt.operations.dashboard.BoardFeed;
+import belt.operations.why.Details;
+import belt.operations.why.Explainer;
+
 import java.time.Instant;
 import java.time.ZoneId;
 
@@ -36,7 +40,7 @@ final class Dashboard implements Command {
                 .example("belt dashboard -o json", "once, for a program")
                 .note(
                         "Signs of nodes: ■ ready, ◧ paused, □ drained, ? not heard yet, ✗ down. The paths between nodes are probed"
-                                + " every half minute, as belt doctor does.")
+                                + " every 20 seconds, as belt doctor does.")
                 .unrecorded();
     }
 
@@ -45,7 +49,12 @@ final class Dashboard implements Command {
         if (call.find(web).isPresent()) {
             int port = WebDashboard.port(call.find(web).get());
             try (BoardFeed feed = BoardFeed.start(call.invocation());
-                    WebDashboard server = WebDashboard.start(feed::newerThan, port)) {
+                    Apis apis = Apis.watching(call.invocation().silent(), call.cluster());
+                    WebDashboard server =
+                            WebDashboard.start(
+                                    feed::newerThan,
+                                    (node, word) -> details(apis, node, word),
+                                    port)) {
                 call.out().answer(Result.of("endpoint", server.address()), server.address());
                 call.out().say("Ctrl-C ends it");
                 call.io().out().flush();
@@ -65,6 +74,12 @@ final class Dashboard implements Command {
             new TerminalDashboard(screen, feed, call.io().clock(), colours).run();
         }
         return Exit.DONE;
+    }
+
+    private static Details details(Apis apis, boolean node, String word)
+            throws InterruptedException {
+        var explainer = new Explainer(apis.manager().client());
+        return node ? explainer.nodeDetails(word) : explainer.serviceDetails(word);
     }
 
     /// Once, for a pipe or a program.

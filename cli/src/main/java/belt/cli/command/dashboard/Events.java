@@ -16,15 +16,19 @@ import belt.operations.api.Apis;
 import belt.operations.dashboard.EventFeed;
 import belt.operations.dashboard.EventText;
 import belt.operations.invocation.RequestProblem;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// `belt events`.
 final class Events implements Command {
@@ -119,13 +123,20 @@ final class Events implements Command {
         return filters;
     }
 
-    private static String text(Event event) {
-        return event.at() + "  " + CellText.plain(EventText.of(event));
+    /// @param services names by id: the last tasks of a removed service end after it, under its id
+    private static String text(Event event, Map<String, String> services) {
+        String id = event.attributes().getOrDefault("service", "");
+        String text = EventText.of(event).replace(id, services.getOrDefault(id, id));
+        if (event.type().equals("service")) {
+            services.put(event.id(), event.name());
+        }
+        return event.at().truncatedTo(ChronoUnit.SECONDS) + "  " + CellText.plain(text);
     }
 
     private static Consumer<Event> printer(Call call) {
         if (!call.out().structured()) {
-            return event -> call.out().line(text(event));
+            var services = new HashMap<String, String>();
+            return event -> call.out().line(text(event, services));
         }
         View<Event> view =
                 View.of("event", Event::name)

@@ -15,6 +15,7 @@ import belt.operations.dashboard.Board;
 import belt.operations.dashboard.EventText;
 import belt.operations.dashboard.NodeGroups;
 import belt.operations.dashboard.Problem;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -115,8 +116,8 @@ record Frame(
                         .findFirst()
                         .orElse("none");
         long down = overview.nodes().stream().filter(Node::down).count();
-        long running = overview.services().stream().mapToLong(Service::running).sum();
-        long desired = overview.services().stream().mapToLong(Service::desired).sum();
+        long running = overview.running();
+        long desired = overview.desired();
         Duration age = Duration.between(board.at(), now);
         boolean old = !board.outage().isEmpty();
         return line().add(board.cluster(), Tint.BOLD)

@@ -5,8 +5,11 @@ import belt.core.RandomId;
 import belt.core.json.Json;
 import belt.operations.dashboard.Board;
 import belt.operations.invocation.RequestProblem;
+import belt.operations.why.Details;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.BindException;
@@ -20,6 +23,8 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The dashboard for a browser on this machine. Its address has a random key, which becomes a cookie: other users of the
 /// machine, and pages of other sites, get nothing.
@@ -42,14 +47,24 @@ final class WebDashboard implements AutoCloseable {
         Board newerThan(long known, Duration limit) throws InterruptedException;
     }
 
+    /// Asks the cluster about one service or node.
+    interface Lookup {
+        /// @param word a node's id, or a service's name
+        Details details(boolean node, String word) throws InterruptedException;
+    }
+
+    private static final Pattern DETAILS = Pattern.compile("(node|service)=(.+)");
+
     private final Source source;
+    private final Lookup lookup;
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final String key = RandomId.next();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    private WebDashboard(Source source, HttpServer server) {
+    private WebDashboard(Source source, Lookup lookup, HttpServer server) {
         this.source = source;
+        this.lookup = lookup;
         this.server = server;
     }
 
@@ -65,9 +80,9 @@ final class WebDashboard implements AutoCloseable {
     /// Serves it on loopback.
     ///
     /// @param port 0 for any; if the usual one is taken, any too
-    static WebDashboard start(Source source, int port) {
+    static WebDashboard start(Source source, Lookup lookup, int port) {
         try {
-            var dashboard = new WebDashboard(source, bind(port));
+            var dashboard = new WebDashboard(source, lookup, bind(port));
             dashboard.server.createContext("/", dashboard::answer);
             dashboard.server.setExecutor(dashboard.threads);
             dashboard.server.start();
@@ -128,6 +143,8 @@ final class WebDashboard implements AutoCloseable {
                 text(exchange, 403, "open the address that belt dashboard --web has printed\n");
             } else if (path.equals("/state")) {
                 state(exchange, query);
+            } else if (path.equals("/details")) {
+                details(exchange, query);
             } else if (path.equals("/")) {
                 page(exchange);
             } else {
@@ -157,6 +174,21 @@ final class WebDashboard implements AutoCloseable {
         long known = query.matches("after=\\d{1,18}") ? Long.parseLong(query.substring(6)) : 0;
         Board board = source.newerThan(known, LONGEST_WAIT);
         send(exchange, 200, "application/json", bytes(Json.compact(BoardJson.of(board))));
+    }
+
+    private void details(HttpExchange exchange, String query)
+            throws IOException, InterruptedException {
+        Matcher asked = DETAILS.matcher(query);
+        if (!asked.matches()) {
+            text(exchange, 400, "ask with node=ID or service=NAME\n");
+            return;
+        }
+        try {
+            Details details = lookup.details(asked.group(1).equals("node"), asked.group(2));
+            send(exchange, 200, "application/json", bytes(Json.compact(BoardJson.of(details))));
+        } catch (BeltException e) {
+            text(exchange, e instanceof BeltException.NotFound ? 404 : 502, e.getMessage() + "\n");
+        }
     }
 
     /// The page with the present state in it, so that its first picture is complete.

@@ -4,7 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClusterOverview;
 import belt.client.ClusterOverview.Node;
+import belt.core.BeltException;
 import belt.operations.dashboard.Board;
+import belt.operations.state.StateProblem;
+import belt.operations.why.Details;
+import belt.operations.why.Explanation;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -13,8 +21,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 
 class WebDashboardTest {
     private static final Node NODE =
@@ -29,7 +35,8 @@ class WebDashboardTest {
                     null,
                     "");
 
-    private final WebDashboard dashboard = WebDashboard.start((_, _) -> BOARD, 0);
+    private final WebDashboard dashboard =
+            WebDashboard.start((_, _) -> BOARD, WebDashboardTest::details, 0);
     private final URI address = URI.create(dashboard.address());
 
     @AfterEach
@@ -73,5 +80,32 @@ class WebDashboardTest {
         }
         String elsewhere = "evil.example:" + address.getPort();
         assertThat(ask("/state", elsewhere, cookie())).startsWith("HTTP/1.1 403 ");
+    }
+
+    private static Details details(boolean node, String word) {
+        if (node) {
+            throw new BeltException.NotFound(StateProblem.NO_MATCH, "there is no node " + word);
+        }
+        return new Details(
+                new Explanation(
+                        "service",
+                        word,
+                        "0 of 1 task runs",
+                        List.of("no suitable node"),
+                        List.of(),
+                        "belt why web"),
+                List.of(),
+                0);
+    }
+
+    @Test
+    void aServiceIsExplainedAndANodeThatIsGoneIsSaidToBe() throws IOException {
+        String host = address.getAuthority();
+        assertThat(ask("/details?service=web", host, cookie()))
+                .contains("\"name\":\"web\"", "no suitable node");
+        assertThat(ask("/details?node=n7", host, cookie()))
+                .startsWith("HTTP/1.1 404 ")
+                .endsWith("there is no node n7\n");
+        assertThat(ask("/details?service=web", host, "")).startsWith("HTTP/1.1 403 ");
     }
 }
