@@ -10,6 +10,11 @@ public interface Progress extends AutoCloseable {
     /// What a node is doing or waiting for: `waiting for port 22 (connection refused)`.
     void state(String node, String what);
 
+    /// A small part of what a node is doing. A log shows it only with `-v`, or when it takes long.
+    default void step(String node, String what) {
+        state(node, what);
+    }
+
     /// A node is finished.
     void done(String node, String what);
 

@@ -2,6 +2,7 @@ package belt.cli.term;
 
 import belt.core.Durations;
 import belt.operations.Progress;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -13,13 +14,16 @@ final class PlainProgress implements Progress {
     private static final Duration AGAIN = Duration.ofSeconds(10);
 
     private final Io io;
+    private final boolean steps;
     private final Map<String, Step> running = new LinkedHashMap<>();
     private final Ticker ticker;
     private Tally tally = Tally.NONE;
     private Instant lastLine;
 
-    PlainProgress(Io io) {
+    /// @param steps whether each step gets a line too
+    PlainProgress(Io io, boolean steps) {
         this.io = io;
+        this.steps = steps;
         this.lastLine = io.clock().instant();
         this.ticker = new Ticker(Duration.ofSeconds(1), this::remind);
     }
@@ -35,6 +39,20 @@ final class PlainProgress implements Progress {
         if (step == null || !step.what().equals(what)) {
             running.put(node, new Step(what, io.clock().instant()));
             line(node + " " + what);
+        }
+    }
+
+    @Override
+    public synchronized void step(String node, String what) {
+        if (steps) {
+            state(node, what);
+        } else {
+            running.compute(
+                    node,
+                    (_, before) ->
+                            before != null && before.what().equals(what)
+                                    ? before
+                                    : new Step(what, io.clock().instant()));
         }
     }
 

@@ -9,13 +9,14 @@ public final class ProgressDisplay {
     /// The display for a stream.
     ///
     /// @param kind `auto`, `tty`, `plain`, `json` or `off`
+    /// @param verbosity negative for `-q`, else the number of `-v`
     /// @param operation what goes on, for the JSON events
     public static Progress of(
-            Io io, String kind, boolean quiet, boolean colours, String operation) {
-        String chosen = kind.equals("auto") ? automatic(io, quiet) : kind;
+            Io io, String kind, int verbosity, boolean colours, String operation) {
+        String chosen = kind.equals("auto") ? automatic(io, verbosity < 0) : kind;
         return switch (chosen) {
             case "tty" -> new LiveProgress(io, colours);
-            case "plain" -> new PlainProgress(io);
+            case "plain" -> new PlainProgress(io, verbosity > 0);
             case "json" -> new JsonProgress(io, operation);
             default -> Progress.NONE;
         };

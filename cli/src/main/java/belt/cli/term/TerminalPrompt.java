@@ -5,6 +5,7 @@ import belt.core.Secret;
 import belt.operations.invocation.Prompt;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.invocation.Risk;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -53,8 +54,7 @@ public record TerminalPrompt(Io io, boolean yes, List<Risk> accepted) implements
                     .withDetail("-y answers yes");
         }
         if (!ask(question, dropTyped)) {
-            throw new BeltException.Refused(
-                    RequestProblem.CONFIRM, "not confirmed, nothing was changed");
+            throw declined();
         }
     }
 
@@ -76,8 +76,7 @@ public record TerminalPrompt(Io io, boolean yes, List<Risk> accepted) implements
                     .withDetail(flags + " accepts it; -y alone does not");
         }
         if (!ask(question)) {
-            throw new BeltException.Refused(
-                    RequestProblem.CONFIRM, "not confirmed, nothing was changed");
+            throw declined();
         }
     }
 
@@ -109,8 +108,7 @@ public record TerminalPrompt(Io io, boolean yes, List<Risk> accepted) implements
                                 VisibleText.of(question) + " Type " + name + " to go on: ",
                                 true);
         if (!answer.equals(name)) {
-            throw new BeltException.Refused(
-                    RequestProblem.CONFIRM, "not confirmed, nothing was changed");
+            throw declined();
         }
     }
 
@@ -156,4 +154,16 @@ public record TerminalPrompt(Io io, boolean yes, List<Risk> accepted) implements
         String answer = io.screen().ask(io.in(), VisibleText.of(question) + " [y/N] ", dropTyped);
         return answer.equalsIgnoreCase("y") || answer.equalsIgnoreCase("yes");
     }
+
+    private static BeltException declined() {
+        return new BeltException.Refused(
+                RequestProblem.CONFIRM, "not confirmed, nothing was changed", new Declined());
+    }
+
+    /// Whether a command ended because the operator answered no.
+    public static boolean isDeclined(BeltException problem) {
+        return problem.getCause() instanceof Declined;
+    }
+
+    private static final class Declined extends Exception {}
 }

@@ -6,6 +6,7 @@ import belt.core.Secret;
 import belt.operations.Progress;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.invocation.Risk;
+
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -110,7 +111,7 @@ final class AskingProgram {
     public static void main(String[] args) throws InterruptedException {
         Io io = io();
         var prompt = new TerminalPrompt(io, false, List.of());
-        try (Progress progress = ProgressDisplay.of(io, "tty", false, false, "test")) {
+        try (Progress progress = ProgressDisplay.of(io, "tty", 0, false, "test")) {
             progress.state("web1", "waiting for SSH");
             switch (args[0]) {
                 case "ways" -> ways(io, prompt);

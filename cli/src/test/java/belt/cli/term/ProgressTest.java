@@ -3,6 +3,9 @@ package belt.cli.term;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.operations.Progress;
+
+import org.junit.jupiter.api.Test;
+
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -11,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 
 class ProgressTest {
     private static final Instant NOW = Instant.parse("2026-05-04T10:00:04Z");
@@ -47,7 +49,7 @@ class ProgressTest {
 
     @Test
     void printsALinePerChangeWithTheTimeInAPipe() {
-        play(ProgressDisplay.of(io(false, Map.of()), "auto", false, false, "up"));
+        play(ProgressDisplay.of(io(false, Map.of()), "auto", 0, false, "up"));
         assertThat(shown())
                 .isEqualTo(
                         """
@@ -59,7 +61,7 @@ class ProgressTest {
 
     @Test
     void countsEachStageAnew() {
-        try (var progress = ProgressDisplay.of(io(false, Map.of()), "plain", false, false, "up")) {
+        try (var progress = ProgressDisplay.of(io(false, Map.of()), "plain", 0, false, "up")) {
             progress.done("web1", "made");
             progress.expect(3);
             progress.done("web1", "node is ready");
@@ -81,7 +83,7 @@ class ProgressTest {
 
     @Test
     void scrollsFinishedNodesAwayAboveOnATerminal() {
-        play(ProgressDisplay.of(io(true, Map.of("TERM", "xterm")), "auto", false, false, "up"));
+        play(ProgressDisplay.of(io(true, Map.of("TERM", "xterm")), "auto", 0, false, "up"));
         assertThat(shown())
                 .contains("✓ web1         joined")
                 .contains("✗ web2         no route to host")
@@ -90,14 +92,14 @@ class ProgressTest {
 
     @Test
     void isPlainInContinuousIntegrationAndOnDumbTerminals() {
-        play(ProgressDisplay.of(io(true, Map.of("CI", "true")), "auto", false, false, "up"));
-        play(ProgressDisplay.of(io(true, Map.of("TERM", "dumb")), "auto", false, false, "up"));
+        play(ProgressDisplay.of(io(true, Map.of("CI", "true")), "auto", 0, false, "up"));
+        play(ProgressDisplay.of(io(true, Map.of("TERM", "dumb")), "auto", 0, false, "up"));
         assertThat(shown()).doesNotContain("\u001b");
     }
 
     @Test
     void givesProgramsAnEventALine() {
-        play(ProgressDisplay.of(io(false, Map.of()), "json", false, false, "up"));
+        play(ProgressDisplay.of(io(false, Map.of()), "json", 0, false, "up"));
         assertThat(shown())
                 .startsWith(
                         "{\"op\":\"up\",\"node\":\"web1\",\"step\":\"waiting for port 22\",\"state\":\"running\","
@@ -106,7 +108,21 @@ class ProgressTest {
 
     @Test
     void isSilentWhenQuiet() {
-        play(ProgressDisplay.of(io(true, Map.of()), "auto", true, false, "up"));
+        play(ProgressDisplay.of(io(true, Map.of()), "auto", -1, false, "up"));
         assertThat(shown()).isEmpty();
+    }
+
+    @Test
+    void stepsGetLinesOnlyWithVerbose() {
+        for (int verbosity = 0; verbosity < 2; verbosity++) {
+            try (var progress =
+                    ProgressDisplay.of(io(false, Map.of()), "plain", verbosity, false, "up")) {
+                progress.state("node1", "setting up");
+                progress.step("node1", "write file " + verbosity);
+            }
+        }
+        assertThat(shown())
+                .contains("node1 setting up", "write file 1")
+                .doesNotContain("write file 0");
     }
 }

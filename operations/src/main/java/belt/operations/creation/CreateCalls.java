@@ -6,13 +6,15 @@ import belt.core.Outcome;
 import belt.provider.Batch;
 import belt.provider.Machine;
 import belt.provider.ProviderProblem;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// The calls that make machines, each recorded before and after.
 final class CreateCalls {
@@ -138,7 +140,7 @@ final class CreateCalls {
     }
 
     private void show(Machine machine) {
-        context.progress().state(machine.name(), machine.state().name().toLowerCase(Locale.ROOT));
+        context.progress().step(machine.name(), machine.state().name().toLowerCase(Locale.ROOT));
     }
 
     private @Nullable BeltException refused(Batch call, BeltException problem, boolean repeated) {

@@ -2,6 +2,7 @@ package belt.operations.node;
 
 import belt.core.BeltException;
 import belt.core.Outcome;
+import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
@@ -35,6 +36,7 @@ import belt.provision.step.StepEvent;
 import belt.provision.step.StepRunner;
 import belt.provision.system.SystemRelease;
 import belt.templates.NodeFileRenderer;
+
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -258,17 +260,21 @@ public final class NodeProvisioning {
                 waiting -> {
                     // the reason of one attempt is shown until the next one has its own
                     if (waiting.attempt() == 1 || waiting.reason().isPresent()) {
-                        progress.state(
+                        progress.step(
                                 waiting.target().node(),
                                 "waiting for SSH"
                                         + waiting.reason().map(why -> " (" + why + ")").orElse(""));
                     }
                 },
-                progress::state,
+                progress::step,
                 event -> {
+                    if (event.state() == StepEvent.State.STARTED && event.number() == 1) {
+                        progress.state(
+                                event.node(), "setting up: " + Words.count(event.of(), "step"));
+                    }
                     if (event.state() == StepEvent.State.STARTED
                             || event.state() == StepEvent.State.PROGRESS) {
-                        progress.state(
+                        progress.step(
                                 event.node(),
                                 event.step().summary()
                                         + " ("

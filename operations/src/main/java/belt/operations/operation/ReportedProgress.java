@@ -2,6 +2,7 @@ package belt.operations.operation;
 
 import belt.core.Words;
 import belt.operations.Progress;
+
 import java.util.stream.Stream;
 
 /// Passes progress on, and keeps it in a line for those who look at the cluster.
@@ -60,6 +61,12 @@ final class ReportedProgress implements Progress {
     public void state(String node, String what) {
         latest(node, what);
         shown.state(node, what);
+    }
+
+    @Override
+    public void step(String node, String what) {
+        latest(node, what);
+        shown.step(node, what);
     }
 
     @Override

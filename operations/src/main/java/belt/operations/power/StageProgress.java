@@ -13,6 +13,11 @@ record StageProgress(Progress whole) implements Progress {
     }
 
     @Override
+    public void step(String node, String what) {
+        whole.step(node, what);
+    }
+
+    @Override
     public void done(String node, String what) {
         whole.state(node, what);
     }

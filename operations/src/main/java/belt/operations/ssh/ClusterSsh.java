@@ -5,6 +5,7 @@ import belt.operations.cluster.OperateProblem;
 import belt.operations.cluster.StoppedMachines;
 import belt.operations.invocation.Invocation;
 import belt.operations.state.ClusterState;
+import belt.operations.state.Workspace;
 import belt.provider.Machine;
 import belt.provider.sshconfig.SshConfig;
 import belt.provision.ssh.Logins;
@@ -17,6 +18,7 @@ import belt.provision.ssh.hostkey.KnownHosts;
 import belt.provision.ssh.key.KeyPassphrases;
 import belt.provision.ssh.key.SshIdentity;
 import belt.provision.ssh.key.SshPublicKey;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -201,6 +203,11 @@ public final class ClusterSsh {
                             .toList());
         }
         Set<String> told = ConcurrentHashMap.newKeySet();
+        Set<String> own =
+                machines.stream()
+                        .filter(machine -> machine.provider().equals(Workspace.DEFAULT_DRIVER))
+                        .map(Machine::name)
+                        .collect(Collectors.toSet());
         return (target, key) -> {
             String what =
                     "first contact with "
@@ -209,7 +216,10 @@ public final class ClusterSsh {
                             + key.type()
                             + " "
                             + key.fingerprint();
-            if (told.add(what)) { // concurrent connections may report the same key
+            if (own.contains(
+                    target.node())) { // belt made it on this host: there is nothing to compare
+                invocation.out().detail(what);
+            } else if (told.add(what)) { // concurrent connections may report the same key
                 invocation.out().warn(what);
             }
             return true;
