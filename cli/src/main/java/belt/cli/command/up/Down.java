@@ -20,6 +20,7 @@ import belt.operations.up.UpPlanner;
 import belt.operations.up.UpRunner;
 import belt.operations.up.UpStep;
 import belt.provider.Machine;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,7 +33,7 @@ final class Down implements Command {
                         Spec.Group.START,
                         "down",
                         "Remove the cluster that a file describes, with all its machines")
-                .arguments("FILE")
+                .arguments(FileArgument.SYNTAX)
                 .example("belt down quickstart", "after a question")
                 .example("belt down -y --accept-risk data-loss belt.yaml", "in a script")
                 .note("Packages that up has installed on this host stay and are named.");
@@ -76,8 +77,8 @@ final class Down implements Command {
                                 + Words.count(machines.size(), "machine")
                                 + " and everything on them?",
                         Risk.DATA_LOSS);
-        try (var _ = call.interrupts().during("belt down " + call.argument(0));
-                var _ = MachineOperations.lock(clusterContext, "down " + call.argument(0));
+        try (var _ = call.interrupts().during(call.again());
+                var _ = MachineOperations.lock(clusterContext, FileArgument.holder(call));
                 Progress progress = call.progress("down");
                 Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
             if (!clusterContext.cluster().inventory().machines().containsAll(machines)) {

@@ -2,30 +2,60 @@ package belt.cli.command.up;
 
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
+import belt.core.BeltException;
 import belt.operations.file.ClusterFile;
 import belt.operations.file.ClusterFileReader;
+import belt.operations.file.FileProblem;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The file that `up` and `down` are given: a path, or the name of an example that came with belt.
+/// The file that `up` and `down` are given: a path, a folder with `belt.yaml`, or the name of an example that came with
+/// belt. Without an argument it is the `belt.yaml` of the working directory.
 final class FileArgument {
+    static final String SYNTAX = "[FILE|FOLDER]";
+
+    private static final List<String> NAMES = List.of("belt.yaml", "belt.yml");
+
     private FileArgument() {}
 
+    /// The command's name and argument, as a lock names its holder.
+    static String holder(Call call) {
+        return call.again().substring("belt ".length());
+    }
+
+    private static Path inFolder(Path folder) {
+        return NAMES.stream()
+                .map(folder::resolve)
+                .filter(Files::exists)
+                .findFirst()
+                .orElseThrow(() ->
+                        new BeltException.InvalidInput(
+                                        FileProblem.UNREADABLE,
+                                        "there is no belt.yaml in " + folder)
+                                .withDetail(
+                                        "it names the cluster, its machines and its compose files; the quickstart is an example")
+                                .withRemedy("belt up quickstart --plan"));
+    }
+
     static ClusterFile read(Call call) {
-        String word = call.argument(0);
-        Path file = call.io().path(word);
-        int most = call.get(Globals.MAX_NAMES);
+        String word = call.arguments().isEmpty() ? "." : call.argument(0);
+        Path file = word.equals(".") ? call.io().directory() : call.io().path(word);
+        int maxNames = call.get(Globals.MAX_NAMES);
+        if (Files.isDirectory(file)) {
+            return ClusterFileReader.read(inFolder(file), maxNames);
+        }
         if (!Files.exists(file) && word.matches("[a-z][a-z0-9-]*")) {
             Path examples = call.io().home().resolve("examples");
             for (String name : List.of(word + ".yaml", word + "/belt.yaml")) {
                 Path example = examples.resolve(name);
                 if (Files.isRegularFile(example)) {
                     call.out().detail("reading " + example);
-                    return ClusterFileReader.read(example, most);
+                    return ClusterFileReader.read(example, maxNames);
                 }
             }
         }
-        return ClusterFileReader.read(file, most);
+        return ClusterFileReader.read(file, maxNames);
     }
 }

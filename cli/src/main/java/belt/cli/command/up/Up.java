@@ -38,6 +38,7 @@ import belt.operations.up.UpRisks;
 import belt.operations.up.UpRunner;
 import belt.operations.up.UpStep;
 import belt.provider.ProviderType;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ import java.util.Map;
 /// `belt up`.
 final class Up implements Command {
     private static final String REST =
-            "no manager answers: what else differs shows once these machines are back";
+            "no manager answers: what else differs from the file is shown and applied once these machines are back";
 
     private final Opt<Boolean> registryAuth =
             Opt.flag("--with-registry-auth")
@@ -58,13 +59,12 @@ final class Up implements Command {
                         Spec.Group.START,
                         "up",
                         "Make the cluster that a file describes, or change it to that")
-                .arguments("FILE")
+                .arguments(FileArgument.SYNTAX)
                 .options(registryAuth)
-                .example(
-                        "belt up examples/quickstart.yaml", "hosts, nodes, a cluster and a service")
+                .example("belt up", "what belt.yaml in this folder describes")
                 .example("belt up quickstart", "an example that came with belt")
-                .example("belt up -y belt.yaml", "without a question, in a script")
-                .example("belt up belt.yaml --plan", "what would be done")
+                .example("belt up -y prod.yaml", "without a question, in a script")
+                .example("belt up --plan", "what would be done")
                 .note(
                         "The file: docs/reference/belt-yaml.md. Running it again does what is left or has changed; it ends"
                                 + " by waiting until every service runs. What somebody else set in the cluster is shown and"
@@ -90,8 +90,8 @@ final class Up implements Command {
         ClusterContext clusterContext =
                 ClusterContext.of(
                         call.invocation(), fresh ? begin(call, file) : existing(call, file));
-        try (var _ = call.interrupts().during("belt up " + call.argument(0));
-                var _ = MachineOperations.lock(clusterContext, "up " + call.argument(0));
+        try (var _ = call.interrupts().during(call.again());
+                var _ = MachineOperations.lock(clusterContext, FileArgument.holder(call));
                 Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
             return run(call, file, compose, clusterContext, apis, needs, fresh);
         }
@@ -134,10 +134,9 @@ final class Up implements Command {
         boolean nothing = true;
         var joined = new ArrayList<String>();
         boolean whole = false;
-        boolean begun = !fresh;
-        while (!whole) {
-            Comparison agreed = agreed(call, file, compose, clusterContext, apis, needs, !begun);
-            begun = true; // from here on the records describe existing machines
+        for (boolean first = true; !whole; first = false) {
+            Comparison agreed =
+                    agreed(call, file, compose, clusterContext, apis, needs, fresh && first, first);
             nothing &= agreed.isEmpty();
             whole = agreed.whole() || agreed.steps().isEmpty();
             if (agreed.stacksFirst()) {
@@ -178,8 +177,7 @@ final class Up implements Command {
     }
 
     private static OperationRecorder recorder(Call call, ClusterContext clusterContext) {
-        return new OperationRecorder(
-                clusterContext, "belt up " + call.argument(0), call.interrupts()::cancelled);
+        return new OperationRecorder(clusterContext, call.again(), call.interrupts()::cancelled);
     }
 
     private static List<String> joined(List<UpStep> steps) {
@@ -198,7 +196,8 @@ final class Up implements Command {
             ClusterContext clusterContext,
             Apis apis,
             List<ProviderType> needs,
-            boolean fresh)
+            boolean fresh,
+            boolean first)
             throws InterruptedException {
         try {
             Comparison plan = Comparison.of(file, compose, clusterContext, apis, true);
@@ -228,7 +227,7 @@ final class Up implements Command {
                 NodeBundles.requireAny(call.io().environment());
             }
             confirmRisks(call, plan.risks());
-            confirm(call, file.name(), plan.steps(), cost);
+            confirm(call, file.name(), plan.steps(), cost, first);
             for (HostRequirements each : missing) {
                 each.installWithConsent(call.invocation());
             }
@@ -260,7 +259,10 @@ final class Up implements Command {
 
     /// Machines that cost money, and the removal of a machine with its disk, are named risks here as for `belt create`
     /// and `belt rm`.
-    private static void confirm(Call call, String cluster, List<UpStep> steps, Cost cost) {
+    ///
+    /// @param first whether this is the run's first plan: the answer to it holds for what follows, except for risks
+    private static void confirm(
+            Call call, String cluster, List<UpStep> steps, Cost cost, boolean first) {
         if (!cost.isNothing()) {
             call.prompt()
                     .confirm("Make machines for " + cluster + "? (" + cost.line() + ")", Risk.COST);
@@ -270,7 +272,7 @@ final class Up implements Command {
                         .filter(UpStep.RemoveMachines.class::isInstance)
                         .flatMap(step -> ((UpStep.RemoveMachines) step).names().stream())
                         .toList();
-        if (lost.isEmpty() && cost.isNothing()) {
+        if (first && lost.isEmpty() && cost.isNothing()) {
             call.prompt().confirmMidway("Apply to " + cluster + "?");
         } else if (!lost.isEmpty()) {
             call.prompt()
