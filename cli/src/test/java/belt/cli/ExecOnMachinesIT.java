@@ -3,6 +3,13 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.provision.ssh.TestSshd;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -10,11 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// `belt exec SELECTOR`: six machines that are one sshd, `x7` where nothing listens.
 class ExecOnMachinesIT {
@@ -64,6 +66,15 @@ class ExecOnMachinesIT {
     private String counted(String script) throws IOException {
         Path counter = Files.createTempDirectory(folder, "count");
         return "until mkdir %s/$((n += 1)) 2>/dev/null; do :; done\n".formatted(counter) + script;
+    }
+
+    @Test
+    void severalMachinesMayStandBeforeTheDashes() {
+        run.belt(0, "exec", "w1", "w2", "w[4:5]", "--", "echo same");
+        assertThat(run.out).isEqualTo("w[1:2,4:5]  4 machines\n  same\n");
+        run.belt(5, "exec", "w1", "w2", "w9", "--", "true");
+        run.belt(0, "exec", "w1", "echo", "w2", "--", "file");
+        assertThat(run.out).isEqualTo("w2 -- file\n");
     }
 
     @Test

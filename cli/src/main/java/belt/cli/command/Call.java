@@ -16,6 +16,7 @@ import belt.operations.invocation.Prompt;
 import belt.operations.state.Access;
 import belt.operations.state.ClusterState;
 import belt.operations.state.Workspace;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -73,6 +74,17 @@ public record Call(Spec spec, Values values, Io io, Tree tree, Out out, Interrup
         return values.arguments();
     }
 
+    /// The same call with other arguments.
+    public Call withArguments(List<String> others) {
+        return new Call(
+                spec,
+                new Values(values.options(), others, values.env()),
+                io,
+                tree,
+                out,
+                interrupts);
+    }
+
     /// The argument at this place, from 0.
     public String argument(int index) {
         return values.arguments().get(index);
@@ -121,7 +133,11 @@ public record Call(Spec spec, Values values, Io io, Tree tree, Out out, Interrup
     public Progress progress(String operation) {
         Style style = style(values, io);
         return ProgressDisplay.of(
-                io, get(Globals.PROGRESS), style.quiet(), style.errColours(), operation);
+                io,
+                get(Globals.PROGRESS),
+                style.quiet() ? -1 : style.verbose(),
+                style.errColours(),
+                operation);
     }
 
     /// Asks questions the way `-y` and `--accept-risk` want it.

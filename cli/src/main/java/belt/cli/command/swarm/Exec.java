@@ -21,18 +21,25 @@ import belt.operations.ssh.Login;
 import belt.operations.state.ClusterState;
 import belt.operations.state.StateProblem;
 import belt.provider.Machine;
+
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// `belt exec`: a command in the container of a task, on whichever node it runs, or on machines themselves.
 final class Exec implements Command {
     /// Words with one of these choose machines; no service and no task has them in its name.
     private static final Pattern SELECTOR = Pattern.compile(".*[\\[{,@!*?=].*");
+
+    /// A group, a range or an exclusion, which no program is called.
+    private static final Pattern FURTHER_SELECTOR =
+            Pattern.compile("[@!][\\w-]\\S*|[\\w-]+[\\[*]\\S*");
 
     private final Opt<List<String>> env =
             Opt.list("-e, --env", "KEY=VALUE").help("a variable for the command");
@@ -55,7 +62,9 @@ final class Exec implements Command {
                 .unplannable("what a command does there is known to its container alone")
                 .example("belt exec web sh", "a shell in a task of the service")
                 .example("belt exec -u root web.2 cat /etc/hosts", "in its second task")
-                .example("belt exec 'node[1:500]' -- uname -r", "on machines, equal outputs once")
+                .example(
+                        "belt exec db1 'node[1:500]' -- uname -r",
+                        "on machines, equal outputs once")
                 .example(
                         "belt exec --canary 2 --max-fail 5% -u root @all -- apt-get update",
                         "first on two, and on no more once too many have failed")
@@ -75,6 +84,9 @@ final class Exec implements Command {
     public int run(Call call) throws InterruptedException {
         ClusterState cluster = call.cluster();
         String where = call.argument(0);
+        if (namesSeveralMachines(call, cluster)) {
+            return run(withOneSelector(call));
+        }
         if (SELECTOR.matcher(where).matches()) {
             Login login = Login.parse(where);
             List<Machine> machines = NodeSelection.of(call.invocation(), List.of(login.machines()));
@@ -110,6 +122,41 @@ final class Exec implements Command {
         }
         return new MachineExec(call, cluster, Login.parse(where))
                 .one(machine.get(), script(call), asRoot(call));
+    }
+
+    /// `exec w1 w2 -- CMD`, as opposed to `exec w1 git log -- FILE`: the second word decides.
+    private static boolean namesSeveralMachines(Call call, ClusterState cluster) {
+        if (call.arguments().indexOf("--") < 2) {
+            return false;
+        }
+        Set<String> machines =
+                cluster.inventory().machines().stream()
+                        .map(Machine::name)
+                        .collect(Collectors.toSet());
+        return (machines.contains(call.argument(0)) || SELECTOR.matcher(call.argument(0)).matches())
+                && (machines.contains(call.argument(1))
+                        || FURTHER_SELECTOR.matcher(call.argument(1)).matches());
+    }
+
+    private static Call withOneSelector(Call call) {
+        int end = call.arguments().indexOf("--");
+        List<String> selectors = call.arguments().subList(0, end);
+        for (String word : selectors) {
+            if (word.startsWith("-")) {
+                throw new BeltException.InvalidInput(
+                                CliProblem.BAD_ARGUMENTS,
+                                word + " stands among the machines: put options in front of them")
+                        .withRemedy("belt exec --help");
+            }
+        }
+        if (end == call.arguments().size() - 1) {
+            throw new BeltException.InvalidInput(
+                            CliProblem.BAD_ARGUMENTS, "there is no command behind --")
+                    .withRemedy("belt exec --help");
+        }
+        var words = new ArrayList<>(List.of(String.join(",", selectors)));
+        words.addAll(call.arguments().subList(end, call.arguments().size()));
+        return call.withArguments(words);
     }
 
     private int inContainer(
