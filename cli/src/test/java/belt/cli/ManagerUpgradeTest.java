@@ -2,19 +2,23 @@ package belt.cli;
 
 import static belt.cli.Interruption.CTRL_C;
 import static belt.cli.Interruption.KILL;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.Scenario.Attempt;
 import belt.cli.hosts.ChangeGate.Change;
 import belt.cli.hosts.Host;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
+import belt.client.ClusterClient;
+
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /// `belt manager upgrade` in a real cluster.
 @ExtendWith(SharedCluster.Resolver.class)
@@ -50,6 +54,40 @@ class ManagerUpgradeTest {
                             assertThat(cluster.api(leader).ping().version()).isEqualTo(version);
                         });
             });
+
+    private static final Scenario WHOLE_CLUSTER =
+            new Scenario(cluster -> {
+                cluster.deploy("");
+                Map<String, String> tasks = cluster.tasks();
+                List<String> managers = cluster.managers();
+                String version = cluster.release();
+                return new Attempt(
+                        "upgrade",
+                        "all",
+                        () -> {
+                            assertThat(cluster.managers()).isEqualTo(managers);
+                            assertThat(cluster.versions(managers)).containsOnly(version);
+                            assertThat(cluster.versions(cluster.workers())).containsOnly(version);
+                            assertThat(cluster.tasks()).isEqualTo(tasks);
+                        });
+            });
+
+    @Test
+    void beltUpgradeContinuesWithADemotedManagerAndEndsWithTheWorkers(SharedCluster shared)
+            throws Throwable {
+        shared.use(cluster ->
+                WHOLE_CLUSTER.run(cluster, KILL, new Change("POST /nodes/ID/update", 2)));
+    }
+
+    @Test
+    void aRequestThatAFormerManagerRefusesGoesToAnother(SharedCluster shared) throws Throwable {
+        shared.use(cluster -> {
+            String worker = cluster.workers().getFirst();
+            ClusterClient client = cluster.api(worker).orElse(cluster::api);
+            assertThat(client.nodes()).hasSize(5);
+            assertThat(client.ping().manager()).isFalse();
+        });
+    }
 
     private static String size(HostedCluster cluster, String machine) {
         return cluster.belt("ls " + machine + " -o template={{size}}").out.strip();

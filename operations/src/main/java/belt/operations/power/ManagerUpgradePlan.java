@@ -9,6 +9,9 @@ import belt.operations.relocation.Forecast;
 import belt.operations.relocation.Relocation;
 import belt.provider.Machine;
 import belt.provider.MachineState;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,7 +22,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Which managers are upgraded, and in which order. Nothing is changed yet.
 ///
@@ -208,7 +210,7 @@ public record ManagerUpgradePlan(
         String plain = "belt manager upgrade";
         return nodes.stream()
                 .map(node -> node.spec().textMap("Labels").getOrDefault(LABEL, ""))
-                .filter(command -> command.startsWith(plain))
+                .filter(command -> command.startsWith(plain) || command.startsWith("belt upgrade"))
                 .findFirst()
                 .orElseGet(() -> plain + " " + String.join(" ", interrupted(nodes)));
     }

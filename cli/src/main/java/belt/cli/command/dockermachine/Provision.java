@@ -5,7 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.core.Outcome;
+import belt.cli.command.upgrade.Repair;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
@@ -14,8 +14,8 @@ import belt.operations.machine.OutcomeSummary;
 import belt.operations.node.EngineMove;
 import belt.operations.node.NodeProvisioning;
 import belt.provider.Machine;
-import belt.provision.step.Plan;
 import belt.provision.system.SystemRelease;
+
 import java.util.List;
 
 /// `belt machine provision` and `belt machine regenerate-certs`: the same work, with or without new certificates.
@@ -23,9 +23,7 @@ final class Provision implements Command {
     private final Opt<Boolean> force = Opt.flag("-f, --force").help("do not ask");
     private final Opt<Boolean> client =
             Opt.flag("--client-certs").help("the operator's certificate too");
-    private final Opt<SystemRelease> os =
-            Opt.of("--os", "SYSTEM", SystemRelease::parse)
-                    .help("the system whose packages they use, where belt does not know theirs");
+    private final Opt<SystemRelease> os = Repair.osOption();
     private final boolean certificates;
 
     /// @param certificates whether certificates are made anew
@@ -68,7 +66,7 @@ final class Provision implements Command {
             machines.forEach(
                     machine -> call.out().plan("~ machine " + machine.name() + "  " + what));
             if (!certificates) {
-                planSteps(call, clusterContext, machines);
+                Repair.saySteps(call, clusterContext, machines, call.find(os));
             }
             if (certificates && call.has(client)) {
                 call.out().plan("~ the operator's certificate  a new one");
@@ -105,19 +103,5 @@ final class Provision implements Command {
         }
         call.out().line("Docker is up and running!");
         return Exit.DONE;
-    }
-
-    /// The steps on the machines that can be asked, and why others would fail.
-    private void planSteps(Call call, ClusterContext clusterContext, List<Machine> machines)
-            throws InterruptedException {
-        var work = new NodeProvisioning(clusterContext, Progress.NONE);
-        call.find(os).ifPresent(work::withSystem);
-        for (Outcome<Plan> outcome : work.pending(machines)) {
-            switch (outcome) {
-                case Outcome.Done<Plan>(_, var plan) -> plan.lines().forEach(call.out()::say);
-                case Outcome.Failed<Plan>(_, var problem) ->
-                        call.out().warn("this would fail: " + problem.getMessage());
-            }
-        }
     }
 }

@@ -2,8 +2,10 @@ package belt.cli.command.node;
 
 import belt.cli.command.Catalog;
 import belt.cli.command.Command;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /// Commands about a cluster's nodes.
 public final class NodeCommands implements Catalog {
@@ -20,7 +22,6 @@ public final class NodeCommands implements Catalog {
                 "node demote",
                 "node accept",
                 "node replace",
-                "node upgrade",
                 "node rm");
     }
 
@@ -37,7 +38,6 @@ public final class NodeCommands implements Catalog {
             case "node demote" -> new NodeRole(false);
             case "node accept" -> new NodeAccept();
             case "node replace" -> new NodeReplace();
-            case "node upgrade" -> new NodeUpgradeCommand();
             case "node rm" -> new NodeRm();
             default -> null;
         };

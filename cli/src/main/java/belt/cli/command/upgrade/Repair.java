@@ -1,0 +1,96 @@
+package belt.cli.command.upgrade;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Exit;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.cli.output.Result;
+import belt.core.Outcome;
+import belt.operations.Progress;
+import belt.operations.api.NodeSelection;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.machine.MachineOperations;
+import belt.operations.machine.OutcomeSummary;
+import belt.operations.node.EngineMove;
+import belt.operations.node.NodeProvisioning;
+import belt.provider.Machine;
+import belt.provision.step.Plan;
+import belt.provision.system.SystemRelease;
+
+import java.util.List;
+import java.util.Optional;
+
+/// `belt repair`.
+public final class Repair implements Command {
+    private final Opt<SystemRelease> os = osOption();
+
+    /// `--os`, which Docker Machine's `provision` has too.
+    public static Opt<SystemRelease> osOption() {
+        return Opt.of("--os", "SYSTEM", SystemRelease::parse)
+                .help("the system whose packages they use, where belt does not know theirs");
+    }
+
+    @Override
+    public Spec spec() {
+        return Spec.of(
+                        Spec.Group.NODES,
+                        "repair",
+                        "Set nodes up again: do whatever is not as it should be")
+                .nodeArguments("NODE…")
+                .options(os)
+                .example("belt repair node1", "engine, certificates, kernel values, beltd")
+                .example("belt repair @down --plan", "what it would do on the nodes that are down")
+                .example(
+                        "belt repair --os debian:12 node1",
+                        "with Debian's packages, on a system that is like it")
+                .note(
+                        "Where all is well nothing is done, and no engine is restarted. The nodes get this belt's beltd, all at once:"
+                                + " to change the version of a cluster that works, use belt upgrade.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        List<Machine> machines = NodeSelection.of(call.invocation(), call.arguments());
+        ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
+        if (call.planning()) {
+            machines.forEach(
+                    machine -> call.out().plan("~ machine " + machine.name() + "  repair"));
+            saySteps(call, clusterContext, machines, call.find(os));
+            return Exit.DONE;
+        }
+        try (var _ = call.interrupts().during(call.again());
+                var _ = MachineOperations.lock(clusterContext, "repair");
+                Progress progress = call.progress("repair")) {
+            progress.expect(machines.size());
+            var work = new NodeProvisioning(clusterContext, progress);
+            EngineMove.run(call.invocation(), clusterContext, machines)
+                    .forEach(name ->
+                            progress.note("moved the engine of " + name + " to its socket"));
+            var outcomes = call.find(os).map(work::withSystem).orElse(work).provision(machines);
+            OutcomeSummary.remember(clusterContext.cluster(), outcomes);
+            OutcomeSummary.require(outcomes, "were not repaired");
+        }
+        machines.forEach(
+                machine -> call.out().result(Result.of("machine", machine.name(), "repaired")));
+        call.out().next("belt doctor");
+        return Exit.DONE;
+    }
+
+    /// Says the steps on the machines that can be asked, and why others would fail.
+    public static void saySteps(
+            Call call,
+            ClusterContext clusterContext,
+            List<Machine> machines,
+            Optional<SystemRelease> system)
+            throws InterruptedException {
+        var work = new NodeProvisioning(clusterContext, Progress.NONE);
+        for (Outcome<Plan> outcome : system.map(work::withSystem).orElse(work).pending(machines)) {
+            switch (outcome) {
+                case Outcome.Done<Plan>(_, var plan) -> plan.lines().forEach(call.out()::say);
+                case Outcome.Failed<Plan>(_, var problem) ->
+                        call.out().warn("this would fail: " + problem.getMessage());
+            }
+        }
+    }
+}

@@ -1,0 +1,248 @@
+package belt.cli.command.upgrade;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Exit;
+import belt.cli.command.Globals;
+import belt.cli.command.Opt;
+import belt.cli.command.RelocationGuard;
+import belt.cli.command.Spec;
+import belt.cli.command.op.LongChange;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.core.Words;
+import belt.operations.api.Apis;
+import belt.operations.api.NodeSelection;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.invocation.Invocation;
+import belt.operations.invocation.RequestProblem;
+import belt.operations.invocation.Risk;
+import belt.operations.invocation.Risks;
+import belt.operations.machine.HostRequirements;
+import belt.operations.machine.MachineOperations;
+import belt.operations.node.NodeBundles;
+import belt.operations.power.ManagerUpgradePlan;
+import belt.operations.power.Managers;
+import belt.operations.power.NodeUpgradePlan.Scope;
+import belt.operations.power.ResizePlan;
+import belt.operations.power.UpgradePlan;
+import belt.operations.power.UpgradePlanner;
+import belt.operations.power.UpgradeRun;
+import belt.provider.Machine;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// `belt upgrade`, and its two halves under their older names.
+final class Upgrade implements Command {
+    enum Spelling {
+        /// Managers by demotion where that is possible, then all others.
+        CLUSTER,
+        /// Only managers, by demotion.
+        MANAGERS,
+        /// Each node in its role; without names the workers.
+        NODES
+    }
+
+    private final Opt<Boolean> engine =
+            Opt.flag("--engine").help("the engine as well, from the machine's package source");
+    private final Opt<Boolean> system =
+            Opt.flag("--system").help("every package, and a reboot if the new kernel needs it");
+    private final Opt<Boolean> reboot = Opt.flag("--reboot").help("reboot in any case");
+    private final Opt<Integer> batch =
+            Opt.of("--batch", "N", Upgrade::batchSize)
+                    .orElse(1)
+                    .help("how many workers are drained at once (1)");
+    private final Opt<String> size =
+            Opt.text("--size", "SIZE").help("give the managers another size as well");
+    private final Opt<String> version =
+            Opt.text("--version", "V").help("this version of beltd instead of belt's own");
+
+    private final Spelling spelling;
+
+    Upgrade(Spelling spelling) {
+        this.spelling = spelling;
+    }
+
+    private static int batchSize(String text) {
+        if (!text.matches("0*[1-9]\\d{0,5}")) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE, "a batch cannot have '" + text + "' nodes");
+        }
+        return Integer.parseInt(text);
+    }
+
+    @Override
+    public Spec spec() {
+        return switch (spelling) {
+            case CLUSTER ->
+                    Spec.of(
+                                    Spec.Group.NODES,
+                                    "upgrade",
+                                    "Upgrade the nodes while their services keep running")
+                            .nodeArguments("[NODE…]")
+                            .options(
+                                    engine,
+                                    system,
+                                    reboot,
+                                    batch,
+                                    version,
+                                    Globals.CANARY,
+                                    Globals.MAX_FAIL)
+                            .example(
+                                    "belt upgrade",
+                                    "all nodes get this belt's beltd, the managers first")
+                            .example(
+                                    "belt upgrade --system --batch 5",
+                                    "all packages, five workers at once")
+                            .example("belt upgrade --reboot 'w[1:3]' --plan", "what it would do")
+                            .note(
+                                    "An upgrade of beltd leaves containers alone. Of three or more managers one at a time is demoted, upgraded and"
+                                            + " promoted, the leader last; one or two are upgraded in place. For an engine, other packages or a reboot a node is"
+                                            + " drained first, and the next batch begins when it is ready again. After an interruption the same command"
+                                            + " continues, on any operator's machine.");
+            case MANAGERS ->
+                    Spec.of(
+                                    Spec.Group.NODES,
+                                    "manager upgrade",
+                                    "Upgrade managers while the cluster works")
+                            .nodeArguments("[MANAGER…]")
+                            .options(size, version)
+                            .example("belt manager upgrade", "all managers get this belt's beltd")
+                            .example(
+                                    "belt manager upgrade 'mg[0:2]' --size 16gb", "and more memory")
+                            .note(
+                                    "The managers' half of belt upgrade. With --size a demoted manager is stopped if its provider needs that.");
+            case NODES ->
+                    Spec.of(
+                                    Spec.Group.NODES,
+                                    "node upgrade",
+                                    "Upgrade nodes while their services keep running")
+                            .nodeArguments("[NODE…]")
+                            .options(
+                                    engine,
+                                    system,
+                                    reboot,
+                                    batch,
+                                    version,
+                                    Globals.CANARY,
+                                    Globals.MAX_FAIL)
+                            .example("belt node upgrade", "all workers get this belt's beltd")
+                            .example(
+                                    "belt node upgrade --system --batch 5",
+                                    "all packages, five workers at once")
+                            .note(
+                                    "The workers' half of belt upgrade. Managers are upgraded if they are named, in place, one after the other.");
+        };
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        Invocation invocation =
+                call.find(version).isPresent()
+                        ? NodeBundles.withVersion(call.invocation(), call.get(version))
+                        : call.invocation();
+        ClusterContext clusterContext = ClusterContext.of(invocation, call.cluster());
+        List<Machine> all = MachineOperations.refreshed(clusterContext, false);
+        List<Machine> named =
+                call.arguments().isEmpty()
+                        ? List.of()
+                        : NodeSelection.among(
+                                invocation, clusterContext.cluster(), call.arguments(), all);
+        List<NodeSummary> nodes;
+        try (Apis apis = Apis.of(invocation, clusterContext.cluster())) {
+            nodes = apis.manager().client().nodes();
+        }
+        var scope = new Scope(call.has(engine), call.has(system), call.has(reboot));
+        var planner = new UpgradePlanner(clusterContext, nodes, scope, call.get(batch));
+        UpgradePlan plan =
+                switch (spelling) {
+                    case CLUSTER -> planner.cluster(named, all);
+                    case MANAGERS -> planner.managers(named, call.find(size));
+                    case NODES -> planner.nodes(named, all);
+                };
+        if (call.planning()) {
+            print(call, plan);
+            return Exit.DONE;
+        }
+        plan.managers().requireQuorum();
+        plan.lines().forEach(call.out()::applied);
+        String again = again(call);
+        if (plan.size() == 0) {
+            LongChange.nothingToDo(call, clusterContext, again);
+            return Exit.DONE;
+        }
+        HostRequirements.of(clusterContext.provider())
+                .requireNoBlocker(invocation, clusterContext.provider());
+        confirmRisks(call, plan);
+        confirm(call, clusterContext.cluster().name(), plan);
+        LongChange.run(
+                call,
+                clusterContext,
+                again,
+                call.spec().name(),
+                progress -> new UpgradeRun(clusterContext, progress, again).run(plan));
+        call.out().next(spelling == Spelling.MANAGERS ? "belt node ls" : "belt version --nodes");
+        return Exit.DONE;
+    }
+
+    private static void print(Call call, UpgradePlan plan) {
+        plan.lines().forEach(call.out()::plan);
+        confirmRisks(call, plan);
+        ResizePlan resize = plan.managers().resize();
+        if (resize != null) {
+            call.out().plan(resize.cost());
+        }
+        ManagerUpgradePlan.Loss loss = plan.managers().loss();
+        if (loss != null) {
+            Risks.refused(call.invocation(), loss.text() + ": " + loss.remedy());
+        }
+    }
+
+    private static void confirmRisks(Call call, UpgradePlan plan) {
+        new RelocationGuard(call, plan.byDemotion()).confirm();
+        new RelocationGuard(call, plan.byDrain()).confirmMove();
+        var managers = Managers.of(plan.nodes());
+        List<String> vital = managers.vital(plan.inPlace().interrupted());
+        if (!vital.isEmpty() && managers.count() > 1) {
+            Risks.confirm(call.invocation(), Managers.whileDown(vital), Risk.LOSE_QUORUM);
+        }
+    }
+
+    private void confirm(Call call, String cluster, UpgradePlan plan) {
+        long stopped = plan.managers().stopped();
+        String question =
+                "Upgrade "
+                        + Words.count(
+                                plan.size(), spelling == Spelling.MANAGERS ? "manager" : "node")
+                        + " of "
+                        + cluster
+                        + (stopped == 0 ? "" : ", of which " + stopped + " are stopped for it")
+                        + "?";
+        ResizePlan resize = plan.managers().resize();
+        if (resize == null) {
+            call.prompt().confirm(question);
+        } else if (resize.more().filter(more -> more.perHour().signum() <= 0).isPresent()) {
+            call.prompt().confirm(question + " (" + resize.cost() + ")");
+        } else {
+            call.prompt().confirm(question + " (" + resize.cost() + ")", Risk.COST);
+        }
+    }
+
+    private String again(Call call) {
+        var words = new ArrayList<String>();
+        if (spelling == Spelling.MANAGERS) {
+            call.find(size).ifPresent(text -> words.add("--size " + text));
+        } else {
+            Stream.of(engine, system, reboot)
+                    .filter(call::has)
+                    .forEach(flag -> words.add(flag.longName()));
+            if (spelling == Spelling.NODES || call.get(batch) > 1) {
+                words.add("--batch " + call.get(batch));
+            }
+        }
+        call.find(version).ifPresent(text -> words.add("--version " + text));
+        return call.again(words.toArray(String[]::new));
+    }
+}

@@ -1,0 +1,5 @@
+/// `belt upgrade` with its older spellings, and `belt repair`.
+@NullMarked
+package belt.cli.command.upgrade;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,39 @@
+package belt.operations.power;
+
+import belt.client.NodeSummary;
+import belt.core.Outcome;
+import belt.operations.Progress;
+/// Carries out an {@link UpgradePlan}.
+///
+/// @param again the command that continues it after an interruption
+import belt.operations.api.Apis;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.machine.OutcomeSummary;
+import belt.provider.Machine;
+
+import java.util.List;
+
+public record UpgradeRun(ClusterContext clusterContext, Progress progress, String again) {
+    public void run(UpgradePlan plan) throws InterruptedException {
+        List<NodeSummary> nodes = plan.nodes();
+        if (!plan.managers().steps().isEmpty()) {
+            new ManagerUpgrade(clusterContext, progress, again).run(plan.managers());
+            if (plan.inPlace().steps().isEmpty()) {
+                return;
+            }
+            try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
+                nodes = apis.manager().client().nodes(); // another manager leads now
+            }
+        }
+        List<Outcome<Machine>> outcomes =
+                new NodeUpgrade(
+                                clusterContext,
+                                progress,
+                                plan.scope(),
+                                plan.batch(),
+                                plan.byDrain())
+                        .run(plan.inPlace(), nodes);
+        OutcomeSummary.remember(clusterContext.cluster(), outcomes);
+        OutcomeSummary.require(outcomes, "were not upgraded");
+    }
+}
