@@ -89,6 +89,12 @@ final class CommandLines {
                     events
                     service ps web
                     service inspect web
+                    secret ls
+                    secret inspect spare
+                    config ls
+                    config inspect spare
+                    network ls
+                    network inspect spare
                     logs web
                     service logs web
                     stack ls
@@ -163,6 +169,12 @@ final class CommandLines {
                     service update --detach --image hello:2 web
                     service update --detach --rollback web
                     service rm web
+                    secret create word shop.yaml
+                    secret rm spare
+                    config create page shop.yaml
+                    config rm spare
+                    network create shop
+                    network rm spare
                     undo 1
                     apply saved.plan
                     record shop.playbook
@@ -202,6 +214,8 @@ final class CommandLines {
                     manager upgrade node1
                     node replace node2 node3
                     node upgrade node2
+                    upgrade
+                    repair node1
                     """,
                     Kind.REFUSES,
                     """

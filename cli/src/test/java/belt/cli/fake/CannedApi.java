@@ -1,9 +1,11 @@
 package belt.cli.fake;
 
 import belt.pki.OperatorCa;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
+
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
@@ -75,7 +78,14 @@ public final class CannedApi implements AutoCloseable {
         answers.put("/services/web", WEB);
         answers.put("/services/s1", WEB);
         answers.put("/services/s9", GRAFANA);
-        List.of("/networks", "/secrets", "/configs").forEach(path -> answers.put(path, "[]"));
+        answers.put(
+                "/networks",
+                """
+                [{"Id":"o1","Name":"spare","Scope":"swarm","Driver":"overlay","IPAM":{"Config":[{"Subnet":"10.1.0.0/24"}]}}]\
+                """);
+        for (String path : List.of("/secrets", "/configs")) {
+            answers.put(path, "[{\"ID\":\"f2\",\"Spec\":{\"Name\":\"spare\"}}]");
+        }
         answers.put("/tasks", "[" + TASK + "]");
         answers.put("/tasks/t1", TASK);
         answers.put("/services/s1/logs", "");

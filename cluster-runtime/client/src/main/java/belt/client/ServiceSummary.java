@@ -1,5 +1,7 @@
 package belt.client;
 
+import belt.core.Words;
+
 import java.util.List;
 import java.util.Map;
 
@@ -52,6 +54,21 @@ public record ServiceSummary(
                 : mode.has("ReplicatedJob")
                         ? "replicated-job"
                         : mode.has("GlobalJob") ? "global-job" : "replicated";
+    }
+
+    /// How many tasks a spec asks for, in words: `2 replicas`, `one on every node`.
+    public static String describeMode(JsonObject spec) {
+        JsonObject mode = spec.object("Mode");
+        if (mode.has("Global") || mode.has("GlobalJob")) {
+            return mode.has("Global") ? "one on every node" : "a job, once on every node";
+        }
+        boolean job = mode.has("ReplicatedJob");
+        String[] path =
+                job
+                        ? new String[] {"ReplicatedJob", "TotalCompletions"}
+                        : new String[] {"Replicated", "Replicas"};
+        int count = mode.has(path) ? (int) mode.number(path) : 1;
+        return job ? "a job, " + Words.count(count, "run") : Words.count(count, "replica");
     }
 
     /// Tasks that still have to start, or, for a job, to complete. Only in lists.

@@ -10,17 +10,31 @@ import java.util.Map;
 /// @param name its name
 /// @param labels its labels
 /// @param data a config's content in Base64; empty for secrets, which cannot be read back
+/// @param document the API's whole object
 public record SharedFile(
-        Kind kind, String id, long version, String name, Map<String, String> labels, String data) {
+        Kind kind,
+        String id,
+        long version,
+        String name,
+        Map<String, String> labels,
+        String data,
+        JsonObject document) {
     /// The API's kinds, each under its own path.
     public enum Kind {
-        SECRET("secret"),
-        CONFIG("config");
+        SECRET("secret", 500),
+        CONFIG("config", 1000);
 
         private final String word;
+        private final int maxBytes;
 
-        Kind(String word) {
+        Kind(String word, int limitKib) {
             this.word = word;
+            this.maxBytes = limitKib * 1024 - 1;
+        }
+
+        /// The largest content that the cluster takes.
+        public int maxBytes() {
+            return maxBytes;
         }
 
         /// `secret` or `config`.
@@ -44,6 +58,7 @@ public record SharedFile(
                 file.number("Version", "Index"),
                 file.text("Spec", "Name"),
                 file.textMap("Spec", "Labels"),
-                file.text("Spec", "Data"));
+                file.text("Spec", "Data"),
+                file);
     }
 }

@@ -5,6 +5,7 @@ import belt.core.BeltException;
 import belt.core.Secret;
 import belt.operations.invocation.Environment;
 import belt.operations.invocation.Programs;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,6 +58,11 @@ public final class RegistryLogins {
             throws InterruptedException {
         return of(environment)
                 .of(spec.images().stream().map(ImageName::tagged).collect(Collectors.toSet()));
+    }
+
+    /// The login for one image.
+    public static Secret of(Environment environment, String image) throws InterruptedException {
+        return of(environment).login(ImageName.registry(ImageName.tagged(image)));
     }
 
     private Map<String, Secret> of(Set<String> images) throws InterruptedException {

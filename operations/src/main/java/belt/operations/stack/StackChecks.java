@@ -9,6 +9,7 @@ import belt.client.SharedFile.Kind;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.operations.file.FileProblem;
+
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class StackChecks {
                                     live.files().getOrDefault(kind, List.of()).stream()
                                             .map(SharedFile::name)
                                             .toList())
-                            .withRemedy("belt docker " + kind.word() + " create " + name + " FILE");
+                            .withRemedy("belt " + kind.word() + " create " + name + " FILE");
                 }
             }
         }
@@ -64,8 +65,7 @@ public final class StackChecks {
                                                 live.networks().stream()
                                                         .map(NetworkSummary::name)
                                                         .toList())
-                                        .withRemedy(
-                                                "belt docker network create -d overlay " + name));
+                                        .withRemedy("belt network create " + name));
         if (!network.swarm()) {
             throw new BeltException.InvalidInput(
                             StackProblem.NOT_THERE,
@@ -74,7 +74,7 @@ public final class StackChecks {
                                     + " belongs to one node (driver "
                                     + network.driver()
                                     + "), not to the cluster")
-                    .withRemedy("belt docker network create -d overlay NAME");
+                    .withRemedy("belt network create NAME");
         }
     }
 

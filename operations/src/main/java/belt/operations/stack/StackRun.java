@@ -1,22 +1,19 @@
 package belt.operations.stack;
 
-import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.SharedFile;
-import belt.client.SharedFile.Kind;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Secret;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.invocation.Invocation;
+import belt.operations.service.ResourceKind;
+
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /// Carries a stack's plan out. If the cluster refuses an object, everything that this run made is removed, so that a
 /// new stack exists completely or not at all.
@@ -24,7 +21,6 @@ public final class StackRun {
     private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration SILENCE = Duration.ofSeconds(2);
-    private static final String[] CONTAINER = {"TaskTemplate", "ContainerSpec"};
 
     private final Invocation invocation;
     private final Apis apis;
@@ -113,11 +109,13 @@ public final class StackRun {
                                             + each.difference());
             case StackStep.RepeatFile _, StackStep.Keep _ -> {}
             case StackStep.CreateService(_, var spec) -> {
-                String id = manager.createService(withIds(manager.client(), spec), login(spec));
+                String id =
+                        manager.createService(
+                                ResourceKind.withFileIds(manager.client(), spec), login(spec));
                 made.push(() -> manager.removeService(id));
             }
             case StackStep.UpdateService(var id, _, var spec, _) -> {
-                JsonObject whole = withIds(manager.client(), spec);
+                JsonObject whole = ResourceKind.withFileIds(manager.client(), spec);
                 manager.changeService(id, live -> over(live, whole), login(spec));
             }
             case StackStep.RemoveService(var id, _) -> manager.removeService(id);
@@ -170,27 +168,5 @@ public final class StackRun {
                 }
             }
         }
-    }
-
-    /// The API requires both name and id of secrets and configs.
-    private static JsonObject withIds(ClusterClient client, JsonObject spec) {
-        JsonObject whole = JsonObject.of(spec.members());
-        for (Kind kind : Kind.values()) {
-            String member = kind == Kind.SECRET ? "Secret" : "Config";
-            List<JsonObject> files = whole.objects(CONTAINER[0], CONTAINER[1], member + "s");
-            if (files.isEmpty()) {
-                continue;
-            }
-            Map<String, String> ids =
-                    client.files(kind).stream()
-                            .collect(Collectors.toMap(SharedFile::name, SharedFile::id));
-            var known = new ArrayList<JsonObject>();
-            for (JsonObject file : files) {
-                String name = file.text(member + "Name");
-                known.add(file.put(ids.getOrDefault(name, ""), member + "ID"));
-            }
-            whole.put(known, CONTAINER[0], CONTAINER[1], member + "s");
-        }
-        return whole;
     }
 }

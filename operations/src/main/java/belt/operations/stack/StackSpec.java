@@ -10,6 +10,7 @@ import belt.core.yaml.YamlProblem;
 import belt.operations.file.Compose;
 import belt.operations.file.FileProblem;
 import belt.operations.invocation.Environment;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,11 +43,6 @@ public record StackSpec(
 
     /// The service label with the image as the file has it.
     static final String IMAGE_LABEL = "com.docker.stack.image";
-
-    /// The size in bytes from which the cluster refuses a secret, and a config.
-    private static final int MAX_SECRET = 500 * 1024;
-
-    private static final int MAX_CONFIG = 1000 * 1024;
 
     static final String DEFAULT = "default";
 
@@ -242,9 +238,10 @@ public record StackSpec(
                         String name = named(stack, key, compose, section);
                         String place = compose.place(section, key);
                         byte[] content = content(place, key, file, environment);
-                        int most = section.equals("secrets") ? MAX_SECRET : MAX_CONFIG;
+                        int maxBytes =
+                                (section.equals("secrets") ? Kind.SECRET : Kind.CONFIG).maxBytes();
                         if (!file.has("driver")
-                                && (content.length == 0 || content.length >= most)) {
+                                && (content.length == 0 || content.length > maxBytes)) {
                             throw new BeltException.InvalidInput(
                                     YamlProblem.BAD_VALUE,
                                     place
@@ -253,7 +250,7 @@ public record StackSpec(
                                             + " has "
                                             + Words.count(content.length, "byte")
                                             + ", and may have 1 to "
-                                            + (most - 1));
+                                            + maxBytes);
                         }
                         var spec =
                                 JsonObject.empty()

@@ -2,9 +2,10 @@ package belt.operations.stack;
 
 import belt.client.JsonObject;
 import belt.client.PublishedPort;
+import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.client.SharedFile.Kind;
-import belt.core.Words;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -57,23 +58,10 @@ public sealed interface StackStep {
     record CreateService(String name, JsonObject spec) implements StackStep {
         @Override
         public List<String> lines() {
-            JsonObject mode = spec.object("Mode");
-            String word = mode.members().keySet().iterator().next();
             var text = new StringBuilder("+ service " + name + "  ");
-            text.append(spec.text("Labels", StackSpec.IMAGE_LABEL));
-            long count =
-                    word.equals("ReplicatedJob")
-                            ? mode.number(word, "TotalCompletions")
-                            : mode.number(word, "Replicas");
-            boolean said = mode.has(word, "Replicas") || mode.has(word, "TotalCompletions");
-            text.append(
-                    switch (word) {
-                        case "Global" -> ", one on every node";
-                        case "GlobalJob" -> ", a job, once on every node";
-                        case "ReplicatedJob" ->
-                                ", a job, " + Words.count(said ? (int) count : 1, "run");
-                        default -> ", " + Words.count(said ? (int) count : 1, "replica");
-                    });
+            text.append(spec.text("Labels", StackSpec.IMAGE_LABEL))
+                    .append(", ")
+                    .append(ServiceSummary.describeMode(spec));
             PublishedPort.in(spec).forEach(port -> text.append(", ").append(port));
             return List.of(text.toString());
         }

@@ -12,15 +12,17 @@ import belt.core.BeltException;
 import belt.operations.compose.ComposeReader;
 import belt.operations.compose.SilentEnvironment;
 import belt.operations.invocation.Environment;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class StackPlanTest {
     private static final String SHOP =
@@ -118,7 +120,8 @@ class StackPlanTest {
                                 1,
                                 each.getKey(),
                                 each.getValue().textMap("Labels"),
-                                kind == Kind.CONFIG ? each.getValue().text("Data") : ""))
+                                kind == Kind.CONFIG ? each.getValue().text("Data") : "",
+                                JsonObject.empty()))
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.client.JsonObject;
 import belt.core.json.Json;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,8 @@ public final class Inspection {
 
     private static View<JsonObject> view(String kind, JsonObject example) {
         View<JsonObject> view =
-                View.<JsonObject>of(kind, document -> document.text("ID"))
+                View.<JsonObject>of(
+                                kind, document -> document.text(document.has("Id") ? "Id" : "ID"))
                         .unsorted()
                         .data(Inspection::data);
         example.members()

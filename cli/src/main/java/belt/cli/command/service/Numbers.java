@@ -1,7 +1,9 @@
 package belt.cli.command.service;
 
 import belt.core.BeltException;
+import belt.core.ByteSize;
 import belt.operations.invocation.RequestProblem;
+
 import java.math.BigDecimal;
 
 /// Numbers as service options have them.
@@ -20,6 +22,19 @@ final class Numbers {
         }
         throw new BeltException.InvalidInput(
                 RequestProblem.BAD_VALUE, "'" + text + "' is not a whole number from 0");
+    }
+
+    static Long bytes(String text) {
+        return ByteSize.parse(text).bytes();
+    }
+
+    /// A number from 0 to 1.
+    static Double share(String text) {
+        if (!text.matches("0?\\.\\d+|[01]|1\\.0+")) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE, "'" + text + "' is not a number from 0 to 1");
+        }
+        return Double.valueOf(text);
     }
 
     /// Processors, `0.5`, as billionths.

@@ -9,15 +9,18 @@ import belt.cli.command.Spec;
 import belt.cli.command.plan.PlanInputs;
 import belt.cli.output.Result;
 import belt.client.JsonObject;
-import belt.client.PlacementConstraint;
 import belt.client.ServiceDraft;
+import belt.client.ServiceSummary;
 import belt.core.BeltException;
-import belt.core.Words;
+import belt.core.Constraint;
 import belt.operations.api.Apis;
 import belt.operations.compose.EnvFile;
 import belt.operations.invocation.RequestProblem;
+import belt.operations.service.ResourceKind;
+
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// `belt service create`.
@@ -29,15 +32,23 @@ final class ServiceCreate implements Command {
 
     private enum Mode {
         REPLICATED,
-        GLOBAL
+        GLOBAL,
+        REPLICATED_JOB,
+        GLOBAL_JOB
     }
 
     private final ServiceFlags flags = new ServiceFlags();
+    private final ServiceLists lists = new ServiceLists(false);
+    private final Opt<Long> maxConcurrent =
+            Opt.of("--max-concurrent", "N", Numbers::count)
+                    .help("tasks of a replicated job that run at once");
+    private final Opt<Boolean> registryAuth = ServiceFlags.registryAuth();
     private final Opt<String> name = Opt.text("--name", "NAME").help("its name");
     private final Opt<Mode> mode =
             Opt.of("--mode", "WORD", text -> Globals.choice(Mode.values(), text))
                     .orElse(Mode.REPLICATED)
-                    .help("replicated, or global: one task on every node");
+                    .help(
+                            "replicated; global: one task on every node; replicated-job, global-job: until done");
     private final Opt<Kind> runtime =
             Opt.of("--runtime", "WORD", text -> Globals.choice(Kind.values(), text))
                     .orElse(Kind.CONTAINER)
@@ -49,33 +60,39 @@ final class ServiceCreate implements Command {
     private final Opt<List<String>> envFile =
             Opt.list("--env-file", "FILE").help("a file with KEY=VALUE a line; -e wins over it");
     private final Opt<List<String>> constraint =
-            Opt.list("--constraint", "RULE", PlacementConstraint::parse)
+            Opt.list("--constraint", "RULE", Constraint::check)
                     .help("where tasks may run: node.labels.zone==a");
     private final Opt<List<String>> label = Opt.list("-l, --label", "KEY=VALUE").help("a label");
     private final Opt<Boolean> detach = Opt.flag("-d, --detach").help("do not wait until it runs");
 
     @Override
     public Spec spec() {
-        return flags.addTo(
-                        Spec.of(
-                                        Spec.Group.SERVICES,
-                                        "service create",
-                                        "Run a service on the cluster")
-                                .arguments("IMAGE [COMMAND…]")
-                                .reach(Spec.Reach.FIRST_WORD)
-                                .options(
-                                        name,
-                                        mode,
-                                        runtime,
-                                        publish,
-                                        env,
-                                        envFile,
-                                        constraint,
-                                        label,
-                                        detach))
+        return lists.addTo(
+                        flags.addTo(
+                                Spec.of(
+                                                Spec.Group.SERVICES,
+                                                "service create",
+                                                "Run a service on the cluster")
+                                        .arguments("IMAGE [COMMAND…]")
+                                        .reach(Spec.Reach.FIRST_WORD)
+                                        .options(
+                                                name,
+                                                mode,
+                                                runtime,
+                                                publish,
+                                                env,
+                                                envFile,
+                                                constraint,
+                                                label,
+                                                maxConcurrent,
+                                                registryAuth,
+                                                detach)))
                 .example(
                         "belt service create --name web --replicas 2 -p 8080:80 hello",
                         "two web servers")
+                .example(
+                        "belt service create --name db --network shop --secret password --mount source=data,target=/data hello",
+                        "on a network, with a secret and a volume")
                 .example(
                         "belt service create --name beat --runtime exec sh -c 'while date; do sleep 9; done'",
                         "a process on a node without an engine")
@@ -93,7 +110,11 @@ final class ServiceCreate implements Command {
         }
         try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
             Apis.Reached manager = apis.manager();
-            String id = apis.changes(manager.client()).createService(wanted);
+            String id =
+                    apis.changes(manager.client())
+                            .createService(
+                                    ResourceKind.requireFileIds(manager.client(), wanted),
+                                    ServiceFlags.login(call, registryAuth, wanted));
             // without --name the cluster chooses one
             String made = wanted.text("Name").isEmpty() ? id : wanted.text("Name");
             call.out().result(Result.of("service", made, "created").with("id", id), id);
@@ -109,10 +130,7 @@ final class ServiceCreate implements Command {
         var text = new StringBuilder("+ service ");
         text.append(draft.name().isEmpty() ? "(a name is made up)" : draft.name()).append("  ");
         text.append(draft.exec() ? String.join(" ", draft.command()) : draft.image());
-        text.append(
-                draft.global()
-                        ? ", one on every node"
-                        : ", " + Words.count((int) draft.replicas(), "replica"));
+        text.append(", ").append(ServiceSummary.describeMode(wanted));
         draft.ports()
                 .forEach(port ->
                         text.append(", ")
@@ -142,7 +160,11 @@ final class ServiceCreate implements Command {
 
     private JsonObject wanted(Call call) {
         boolean exec = call.get(runtime) == Kind.EXEC;
-        boolean global = call.get(mode) == Mode.GLOBAL;
+        boolean global = call.get(mode) == Mode.GLOBAL || call.get(mode) == Mode.GLOBAL_JOB;
+        if (call.given(maxConcurrent) && call.get(mode) != Mode.REPLICATED_JOB) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE, "--max-concurrent needs --mode replicated-job");
+        }
         if (global && flags.replicas(call).isPresent()) {
             throw new BeltException.InvalidInput(
                     RequestProblem.BAD_VALUE,
@@ -164,7 +186,20 @@ final class ServiceCreate implements Command {
                         0,
                         0);
         JsonObject spec = draft.spec();
+        if (call.get(mode) == Mode.GLOBAL_JOB) {
+            spec.put(Map.of("GlobalJob", Map.of()), "Mode");
+        } else if (call.get(mode) == Mode.REPLICATED_JOB) {
+            long atOnce = call.find(maxConcurrent).orElse(draft.replicas());
+            spec.remove("Mode")
+                    .put(atOnce, "Mode", "ReplicatedJob", "MaxConcurrent")
+                    .put(
+                            flags.replicas(call).orElse(atOnce),
+                            "Mode",
+                            "ReplicatedJob",
+                            "TotalCompletions");
+        }
         flags.apply(call, spec);
+        lists.apply(call, spec, List.of());
         return spec;
     }
 

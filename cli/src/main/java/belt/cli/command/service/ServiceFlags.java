@@ -5,16 +5,25 @@ import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.client.JsonObject;
-import belt.core.ByteSize;
+import belt.core.BeltException;
 import belt.core.Durations;
+import belt.core.Secret;
+import belt.operations.compose.CommandWords;
+import belt.operations.invocation.RequestProblem;
+import belt.operations.stack.RegistryLogins;
+
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/// The options that `service create` and `service update` share, and what they mean in a spec.
+/// The options of `service create` and `service update` that set one value of a spec: a line for each.
 final class ServiceFlags {
-    private static final long NANOS = 1_000_000_000L;
-
     private enum Restart {
         NONE,
         ON_FAILURE,
@@ -32,75 +41,219 @@ final class ServiceFlags {
         ROLLBACK
     }
 
-    private final Opt<Long> replicas =
-            Opt.of("--replicas", "N", Numbers::count).help("how many tasks");
-    private final Opt<Long> limitCpu =
-            Opt.of("--limit-cpu", "CPUS", Numbers::cpus).help("processors a task may use, 0.5");
-    private final Opt<ByteSize> limitMemory =
-            Opt.of("--limit-memory", "SIZE", ByteSize::parse).help("memory a task may use, 64mb");
-    private final Opt<Long> reserveCpu =
-            Opt.of("--reserve-cpu", "CPUS", Numbers::cpus).help("processors a node must have free");
-    private final Opt<ByteSize> reserveMemory =
-            Opt.of("--reserve-memory", "SIZE", ByteSize::parse)
-                    .help("memory a node must have free");
-    private final Opt<Restart> restartCondition =
-            Opt.of("--restart-condition", "WORD", text -> Globals.choice(Restart.values(), text))
-                    .help("none, on-failure or any (any)");
-    private final Opt<Duration> restartDelay =
-            Opt.of("--restart-delay", "DURATION", Durations::parse).help("pause before it (5s)");
-    private final Opt<Long> restartMax =
-            Opt.of("--restart-max-attempts", "N", Numbers::count).help("give up after this many");
-    private final Opt<Duration> restartWindow =
-            Opt.of("--restart-window", "DURATION", Durations::parse).help("counted within this");
-    private final Opt<Long> updateParallelism =
-            Opt.of("--update-parallelism", "N", Numbers::count).help("tasks at once, 0 = all (1)");
-    private final Opt<Duration> updateDelay =
-            Opt.of("--update-delay", "DURATION", Durations::parse).help("pause between them (0s)");
-    private final Opt<Order> updateOrder =
-            Opt.of("--update-order", "WORD", text -> Globals.choice(Order.values(), text))
-                    .help("stop-first or start-first (stop-first)");
-    private final Opt<FailureAction> updateFailure =
-            Opt.of(
-                            "--update-failure-action",
-                            "WORD",
-                            text -> Globals.choice(FailureAction.values(), text))
-                    .help("pause, continue or rollback (pause)");
-    private final Opt<Duration> updateMonitor =
-            Opt.of("--update-monitor", "DURATION", Durations::parse)
-                    .help("how long a task is watched after it started (5s)");
-    private final Opt<Duration> stopGrace =
-            Opt.of("--stop-grace-period", "DURATION", Durations::parse)
-                    .help("how long a task may take to stop (10s)");
-    private final Opt<String> hostname = Opt.text("--hostname", "NAME").help("a task's host name");
-    private final Opt<String> user = Opt.text("-u, --user", "USER").help("whom it runs as");
-    private final Opt<String> workdir = Opt.text("-w, --workdir", "FOLDER").help("where it runs");
-
-    Spec addTo(Spec spec) {
-        return spec.options(
-                replicas,
-                limitCpu,
-                limitMemory,
-                reserveCpu,
-                reserveMemory,
-                restartCondition,
-                restartDelay,
-                restartMax,
-                restartWindow,
-                updateParallelism,
-                updateDelay,
-                updateOrder,
-                updateFailure,
-                updateMonitor,
-                stopGrace,
-                hostname,
-                user,
-                workdir);
+    private enum EndpointMode {
+        VIP,
+        DNSRR
     }
 
-    /// Whether any of them was given.
-    boolean any(Call call) {
-        List<Opt<?>> all = addTo(Spec.of(Spec.Group.SERVICES, "", "")).options();
-        return all.stream().anyMatch(option -> call.find(option).isPresent());
+    /// @param path where its value goes
+    private record Flag(Opt<?> option, String[] path) {}
+
+    private static final long FIVE_SECONDS = Duration.ofSeconds(5).toNanos();
+
+    private final Opt<Long> replicas =
+            Opt.of("--replicas", "N", Numbers::count).help("how many tasks");
+    private final Opt<Boolean> noHealthcheck =
+            Opt.flag("--no-healthcheck").help("switch the image's health check off");
+    private final List<Flag> flags = new ArrayList<>();
+
+    ServiceFlags() {
+        process();
+        resources();
+        health();
+        add(
+                "--restart-condition",
+                "WORD",
+                word(Restart.values()),
+                "none, on-failure or any (any)",
+                task("RestartPolicy", "Condition"));
+        duration("--restart-delay", "pause before it (5s)", task("RestartPolicy", "Delay"));
+        count(
+                "--restart-max-attempts",
+                "give up after this many",
+                task("RestartPolicy", "MaxAttempts"));
+        duration("--restart-window", "counted within this", task("RestartPolicy", "Window"));
+        rolling(
+                "--update",
+                "UpdateConfig",
+                FailureAction.values(),
+                "pause, continue or rollback (pause)");
+        rolling(
+                "--rollback",
+                "RollbackConfig",
+                new FailureAction[] {FailureAction.PAUSE, FailureAction.CONTINUE},
+                "pause or continue (pause)");
+        count(
+                "--replicas-max-per-node",
+                "at most so many tasks on a node",
+                task("Placement", "MaxReplicas"));
+        add(
+                "--endpoint-mode",
+                "WORD",
+                word(EndpointMode.values()),
+                "vip, or dnsrr: its name has the tasks' addresses (vip)",
+                "EndpointSpec",
+                "Mode");
+        text("--log-driver", "NAME", "the engine's driver for its logs", task("LogDriver", "Name"));
+    }
+
+    private void process() {
+        add(
+                "--entrypoint",
+                "COMMAND",
+                CommandWords::split,
+                "in place of the image's entry point",
+                container("Command"));
+        text("--hostname", "NAME", "a task's host name", container("Hostname"));
+        text("-u, --user", "USER", "whom it runs as", container("User"));
+        text("-w, --workdir", "FOLDER", "where it runs", container("Dir"));
+        flag("--init", "an init process reaps its children", container("Init"));
+        flag("--read-only", "the image's files cannot be written", container("ReadOnly"));
+        flag("-t, --tty", "give it a terminal", container("TTY"));
+        text("--stop-signal", "SIGNAL", "what asks it to stop (SIGTERM)", container("StopSignal"));
+        duration(
+                "--stop-grace-period",
+                "how long a task may take to stop (10s)",
+                container("StopGracePeriod"));
+        add(
+                "--oom-score-adj",
+                "N",
+                Long::valueOf,
+                "-1000 to 1000: higher is killed first without memory",
+                container("OomScoreAdj"));
+    }
+
+    private void resources() {
+        add(
+                "--limit-cpu",
+                "CPUS",
+                Numbers::cpus,
+                "processors a task may use, 0.5",
+                task("Resources", "Limits", "NanoCPUs"));
+        add(
+                "--limit-memory",
+                "SIZE",
+                Numbers::bytes,
+                "memory a task may use, 64mb",
+                task("Resources", "Limits", "MemoryBytes"));
+        count("--limit-pids", "processes a task may have", task("Resources", "Limits", "Pids"));
+        add(
+                "--reserve-cpu",
+                "CPUS",
+                Numbers::cpus,
+                "processors a node must have free",
+                task("Resources", "Reservations", "NanoCPUs"));
+        add(
+                "--reserve-memory",
+                "SIZE",
+                Numbers::bytes,
+                "memory a node must have free",
+                task("Resources", "Reservations", "MemoryBytes"));
+    }
+
+    private void health() {
+        add(
+                "--health-cmd",
+                "COMMAND",
+                text -> List.of("CMD-SHELL", text),
+                "says whether a task is healthy",
+                container("Healthcheck", "Test"));
+        duration(
+                "--health-interval",
+                "time between two checks",
+                container("Healthcheck", "Interval"));
+        duration(
+                "--health-timeout",
+                "how long a check may take",
+                container("Healthcheck", "Timeout"));
+        count(
+                "--health-retries",
+                "unhealthy after so many failures in a row",
+                container("Healthcheck", "Retries"));
+        duration(
+                "--health-start-period",
+                "failures do not count for so long after the start",
+                container("Healthcheck", "StartPeriod"));
+        duration(
+                "--health-start-interval",
+                "time between two checks meanwhile",
+                container("Healthcheck", "StartInterval"));
+    }
+
+    private void rolling(
+            String prefix, String member, FailureAction[] actions, String actionsHelp) {
+        count(prefix + "-parallelism", "tasks at once, 0 = all (1)", member, "Parallelism");
+        duration(prefix + "-delay", "pause between them (0s)", member, "Delay");
+        add(
+                prefix + "-order",
+                "WORD",
+                word(Order.values()),
+                "stop-first or start-first (stop-first)",
+                member,
+                "Order");
+        add(
+                prefix + "-failure-action",
+                "WORD",
+                word(actions),
+                actionsHelp,
+                member,
+                "FailureAction");
+        duration(
+                prefix + "-monitor",
+                "how long a task is watched after it started (5s)",
+                member,
+                "Monitor");
+        add(
+                prefix + "-max-failure-ratio",
+                "SHARE",
+                Numbers::share,
+                "the share of tasks that may fail, 0 to 1 (0)",
+                member,
+                "MaxFailureRatio");
+    }
+
+    static String[] task(String... path) {
+        return Stream.concat(Stream.of("TaskTemplate"), Stream.of(path)).toArray(String[]::new);
+    }
+
+    static String[] container(String... path) {
+        return task(
+                Stream.concat(Stream.of("ContainerSpec"), Stream.of(path)).toArray(String[]::new));
+    }
+
+    private static <E extends Enum<E>> Function<String, Object> word(E[] choices) {
+        return text -> Globals.word(Globals.choice(choices, text));
+    }
+
+    private void add(
+            String names,
+            String label,
+            Function<String, Object> read,
+            String help,
+            String... path) {
+        flags.add(new Flag(Opt.of(names, label, read).help(help), path));
+    }
+
+    private void text(String names, String label, String help, String... path) {
+        add(names, label, text -> text, help, path);
+    }
+
+    private void count(String names, String help, String... path) {
+        add(names, "N", Numbers::count, help, path);
+    }
+
+    private void duration(String names, String help, String... path) {
+        add(names, "DURATION", text -> Durations.parse(text).toNanos(), help, path);
+    }
+
+    private void flag(String names, String help, String... path) {
+        flags.add(new Flag(Opt.flag(names).help(help), path));
+    }
+
+    Spec addTo(Spec spec) {
+        spec.options(replicas);
+        flags.forEach(flag -> spec.options(flag.option()));
+        return spec.options(noHealthcheck);
     }
 
     /// The number of tasks that was asked for; empty if none was.
@@ -110,92 +263,66 @@ final class ServiceFlags {
 
     /// Puts what was given into a spec; the number of tasks is the caller's.
     void apply(Call call, JsonObject spec) {
-        resources(call, spec);
-        restart(call, spec);
-        update(call, spec);
-        call.find(stopGrace)
-                .ifPresent(time ->
-                        spec.put(
-                                time.toNanos(),
-                                "TaskTemplate",
-                                "ContainerSpec",
-                                "StopGracePeriod"));
-        text(call, spec, hostname, "Hostname");
-        text(call, spec, user, "User");
-        text(call, spec, workdir, "Dir");
-    }
-
-    private static void text(Call call, JsonObject spec, Opt<String> option, String member) {
-        call.find(option)
-                .ifPresent(value -> spec.put(value, "TaskTemplate", "ContainerSpec", member));
-    }
-
-    private void resources(Call call, JsonObject spec) {
-        call.find(limitCpu).ifPresent(cpus -> resource(spec, cpus, "Limits", "NanoCPUs"));
-        call.find(limitMemory)
-                .ifPresent(size -> resource(spec, size.bytes(), "Limits", "MemoryBytes"));
-        call.find(reserveCpu).ifPresent(cpus -> resource(spec, cpus, "Reservations", "NanoCPUs"));
-        call.find(reserveMemory)
-                .ifPresent(size -> resource(spec, size.bytes(), "Reservations", "MemoryBytes"));
-    }
-
-    private static void resource(JsonObject spec, long value, String kind, String member) {
-        spec.put(value, "TaskTemplate", "Resources", kind, member);
-    }
-
-    private void restart(Call call, JsonObject spec) {
-        boolean given =
-                List.of(restartCondition, restartDelay, restartMax, restartWindow).stream()
-                        .anyMatch(option -> call.find(option).isPresent());
-        if (!given) {
-            return;
+        for (Flag flag : flags) {
+            call.find(flag.option())
+                    .filter(value -> !value.equals(false) || call.given(flag.option()))
+                    .ifPresent(value -> {
+                        String[] parent = Arrays.copyOf(flag.path(), flag.path().length - 1);
+                        defaults(parent[parent.length - 1])
+                                .forEach((name, usual) -> {
+                                    if (!spec.object(parent).has(name)) {
+                                        spec.put(spec.object(parent).put(usual, name), parent);
+                                    }
+                                });
+                        spec.put(value, flag.path());
+                    });
         }
-        JsonObject policy =
-                JsonObject.empty()
-                        .put("any", "Condition")
-                        .put(5 * NANOS, "Delay")
-                        .put(0L, "MaxAttempts");
-        spec.object("TaskTemplate", "RestartPolicy")
-                .members()
-                .forEach((name, value) -> {
-                    if (value != null) {
-                        policy.put(value, name);
-                    }
-                });
-        call.find(restartCondition)
-                .ifPresent(condition -> policy.put(Globals.word(condition), "Condition"));
-        call.find(restartDelay).ifPresent(delay -> policy.put(delay.toNanos(), "Delay"));
-        call.find(restartMax).ifPresent(max -> policy.put(max, "MaxAttempts"));
-        call.find(restartWindow).ifPresent(window -> policy.put(window.toNanos(), "Window"));
-        spec.put(policy, "TaskTemplate", "RestartPolicy");
+        if (call.has(noHealthcheck)) {
+            if (flags.stream()
+                    .anyMatch(flag ->
+                            flag.option().longName().startsWith("--health-")
+                                    && call.given(flag.option()))) {
+                throw new BeltException.InvalidInput(
+                        RequestProblem.BAD_VALUE,
+                        "--no-healthcheck contradicts the --health-… options");
+            }
+            spec.put(Map.of("Test", List.of("NONE")), container("Healthcheck"));
+        }
     }
 
-    private void update(Call call, JsonObject spec) {
-        List<Opt<?>> all =
-                List.of(updateParallelism, updateDelay, updateOrder, updateFailure, updateMonitor);
-        if (all.stream().noneMatch(option -> call.find(option).isPresent())) {
-            return;
-        }
-        JsonObject config =
-                JsonObject.empty()
-                        .put(1L, "Parallelism")
-                        .put("pause", "FailureAction")
-                        .put(5 * NANOS, "Monitor")
-                        .put(0L, "MaxFailureRatio")
-                        .put("stop-first", "Order");
-        spec.object("UpdateConfig")
-                .members()
-                .forEach((name, value) -> {
-                    if (value != null) {
-                        config.put(value, name);
-                    }
+    /// What the docker CLI sends beside one given member of these objects.
+    private static Map<String, Object> defaults(String member) {
+        return new TreeMap<>(
+                switch (member) {
+                    case "RestartPolicy" ->
+                            Map.<String, Object>of(
+                                    "Condition", "any", "Delay", FIVE_SECONDS, "MaxAttempts", 0L);
+                    case "UpdateConfig", "RollbackConfig" ->
+                            Map.<String, Object>of(
+                                    "Parallelism",
+                                    1L,
+                                    "FailureAction",
+                                    "pause",
+                                    "Monitor",
+                                    FIVE_SECONDS,
+                                    "MaxFailureRatio",
+                                    0L,
+                                    "Order",
+                                    "stop-first");
+                    default -> Map.<String, Object>of();
                 });
-        call.find(updateParallelism).ifPresent(count -> config.put(count, "Parallelism"));
-        call.find(updateDelay).ifPresent(delay -> config.put(delay.toNanos(), "Delay"));
-        call.find(updateOrder).ifPresent(order -> config.put(Globals.word(order), "Order"));
-        call.find(updateFailure)
-                .ifPresent(action -> config.put(Globals.word(action), "FailureAction"));
-        call.find(updateMonitor).ifPresent(time -> config.put(time.toNanos(), "Monitor"));
-        spec.put(config, "UpdateConfig");
+    }
+
+    static Opt<Boolean> registryAuth() {
+        return Opt.flag("--with-registry-auth")
+                .help("let nodes pull the image with what docker login keeps here");
+    }
+
+    /// What nodes pull a spec's image with; empty unless {@link #registryAuth} was given.
+    static Secret login(Call call, Opt<Boolean> registryAuth, JsonObject spec)
+            throws InterruptedException {
+        return call.has(registryAuth)
+                ? RegistryLogins.of(call.io().environment(), spec.text(container("Image")))
+                : Secret.of("");
     }
 }

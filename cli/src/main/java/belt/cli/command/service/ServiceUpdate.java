@@ -1,5 +1,8 @@
 package belt.cli.command.service;
 
+import static belt.cli.command.service.ServiceFlags.container;
+import static belt.cli.command.service.ServiceFlags.task;
+
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
@@ -9,23 +12,26 @@ import belt.cli.command.plan.PlanInputs;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
-import belt.client.PlacementConstraint;
 import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.core.Constraint;
 import belt.operations.api.Apis;
 import belt.operations.api.SpecDiff;
 import belt.operations.compose.CommandWords;
 import belt.operations.invocation.RequestProblem;
+import belt.operations.service.ResourceKind;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /// `belt service update`.
 final class ServiceUpdate implements Command {
-    private static final String[] CONTAINER = {"TaskTemplate", "ContainerSpec"};
 
     private final ServiceFlags flags = new ServiceFlags();
+    private final ServiceLists lists = new ServiceLists(true);
+    private final Opt<Boolean> registryAuth = ServiceFlags.registryAuth();
     private final Opt<String> image = Opt.text("--image", "IMAGE").help("another image");
     private final Opt<String> args = Opt.text("--args", "WORDS").help("other arguments");
     private final Opt<List<String>> envAdd =
@@ -36,7 +42,7 @@ final class ServiceUpdate implements Command {
     private final Opt<List<String>> publishRm =
             Opt.list("--publish-rm", "TARGET").help("no longer publish a port of the tasks");
     private final Opt<List<String>> constraintAdd =
-            Opt.list("--constraint-add", "RULE", PlacementConstraint::parse).help("add a rule");
+            Opt.list("--constraint-add", "RULE", Constraint::check).help("add a rule");
     private final Opt<List<String>> constraintRm =
             Opt.list("--constraint-rm", "RULE").help("drop a rule");
     private final Opt<List<String>> labelAdd =
@@ -49,26 +55,28 @@ final class ServiceUpdate implements Command {
 
     @Override
     public Spec spec() {
-        return flags.addTo(
-                        Spec.of(
-                                        Spec.Group.SERVICES,
-                                        "service update",
-                                        "Change a service, task by task")
-                                .arguments("SERVICE")
-                                .options(
-                                        image,
-                                        args,
-                                        envAdd,
-                                        envRm,
-                                        publishAdd,
-                                        publishRm,
-                                        constraintAdd,
-                                        constraintRm,
-                                        labelAdd,
-                                        labelRm,
-                                        force,
-                                        rollback,
-                                        detach))
+        return lists.addTo(
+                        flags.addTo(
+                                Spec.of(
+                                                Spec.Group.SERVICES,
+                                                "service update",
+                                                "Change a service, task by task")
+                                        .arguments("SERVICE")
+                                        .options(
+                                                image,
+                                                args,
+                                                envAdd,
+                                                envRm,
+                                                publishAdd,
+                                                publishRm,
+                                                constraintAdd,
+                                                constraintRm,
+                                                labelAdd,
+                                                labelRm,
+                                                force,
+                                                rollback,
+                                                registryAuth,
+                                                detach)))
                 .example(
                         "belt service update --image hello:2 web",
                         "another image, one task after another")
@@ -87,7 +95,7 @@ final class ServiceUpdate implements Command {
             JsonObject spec =
                     call.has(rollback)
                             ? seen.document().object("PreviousSpec")
-                            : changed(call, seen, seen.spec());
+                            : changed(call, client, seen, seen.spec());
             if (call.planning()) {
                 PlanInputs.add(spec.object("TaskTemplate"));
                 plan(call, seen, spec);
@@ -96,7 +104,11 @@ final class ServiceUpdate implements Command {
             if (call.has(rollback)) {
                 apis.changes(client).rollbackService(seen);
             } else {
-                apis.changes(client).changeService(seen.id(), live -> changed(call, seen, live));
+                apis.changes(client)
+                        .changeService(
+                                seen.id(),
+                                live -> changed(call, client, seen, live),
+                                ServiceFlags.login(call, registryAuth, spec));
             }
             call.out()
                     .result(
@@ -120,11 +132,14 @@ final class ServiceUpdate implements Command {
         lines.forEach(call.out()::plan);
     }
 
-    private JsonObject changed(Call call, ServiceSummary seen, JsonObject spec) {
-        call.find(image).ifPresent(value -> spec.put(value, in("Image")));
+    private JsonObject changed(
+            Call call, ClusterClient client, ServiceSummary seen, JsonObject spec) {
+        call.find(image).ifPresent(value -> spec.put(value, container("Image")));
         call.find(args)
                 .ifPresent(words ->
-                        spec.put(CommandWords.split(words), in(seen.exec() ? "Command" : "Args")));
+                        spec.put(
+                                CommandWords.split(words),
+                                container(seen.exec() ? "Command" : "Args")));
         flags.replicas(call)
                 .ifPresent(count -> {
                     if (!seen.mode().equals("replicated")) {
@@ -142,24 +157,24 @@ final class ServiceUpdate implements Command {
         labels.putAll(KeyValues.of(call.get(labelAdd)));
         spec.put(labels, "Labels");
         flags.apply(call, spec);
+        lists.apply(
+                call,
+                spec,
+                lists.changesNetworks(call) ? ResourceKind.NETWORK.list(client) : List.of());
         if (call.has(force)) {
-            spec.put(spec.number("TaskTemplate", "ForceUpdate") + 1, "TaskTemplate", "ForceUpdate");
+            spec.put(spec.number(task("ForceUpdate")) + 1, task("ForceUpdate"));
         }
-        return spec;
-    }
-
-    private static String[] in(String member) {
-        return new String[] {CONTAINER[0], CONTAINER[1], member};
+        return ResourceKind.requireFileIds(client, spec);
     }
 
     private void environment(Call call, JsonObject spec) {
         List<String> added = ServiceCreate.environment(call, call.get(envAdd));
-        var env = new ArrayList<>(spec.texts(in("Env")));
+        var env = new ArrayList<>(spec.texts(container("Env")));
         env.removeIf(each ->
                 call.get(envRm).contains(key(each))
                         || added.stream().anyMatch(other -> key(other).equals(key(each))));
         env.addAll(added);
-        replace(spec, env, in("Env"));
+        replace(spec, env, container("Env"));
     }
 
     private static String key(String pair) {
@@ -168,7 +183,7 @@ final class ServiceUpdate implements Command {
     }
 
     private void constraints(Call call, JsonObject spec) {
-        String[] path = {"TaskTemplate", "Placement", "Constraints"};
+        String[] path = task("Placement", "Constraints");
         var rules = new ArrayList<>(spec.texts(path));
         rules.removeAll(call.get(constraintRm));
         call.get(constraintAdd).stream().filter(rule -> !rules.contains(rule)).forEach(rules::add);

@@ -13,6 +13,7 @@ import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.NaturalOrder;
 import belt.core.Words;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -145,7 +146,7 @@ public final class TaskTable {
                 .field("Ports", row -> ports(row.task()));
     }
 
-    static String id(String id, boolean whole) {
+    public static String id(String id, boolean whole) {
         return whole || id.length() <= SHORT_ID ? id : id.substring(0, SHORT_ID);
     }
 

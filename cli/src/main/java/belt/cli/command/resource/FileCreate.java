@@ -1,0 +1,118 @@
+package belt.cli.command.resource;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Exit;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.cli.command.plan.PlanInputs;
+import belt.cli.command.service.KeyValues;
+import belt.cli.output.Result;
+import belt.client.JsonObject;
+import belt.client.SharedFile;
+import belt.core.BeltException;
+import belt.core.FileFailure;
+import belt.core.Words;
+/// `belt secret create` and `belt config create`.
+import belt.operations.api.Apis;
+import belt.operations.file.FileProblem;
+import belt.operations.invocation.RequestProblem;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.util.Base64;
+import java.util.List;
+
+final class FileCreate implements Command {
+    private static final String STDIN = "-";
+
+    private final Opt<List<String>> label = Opt.list("-l, --label", "KEY=VALUE").help("a label");
+    private final SharedFile.Kind kind;
+
+    FileCreate(SharedFile.Kind kind) {
+        this.kind = kind;
+    }
+
+    @Override
+    public Spec spec() {
+        String name = kind.word() + " create";
+        return Spec.of(Spec.Group.SERVICES, name, "Store a " + kind.word() + " in the cluster")
+                .arguments("NAME FILE")
+                .options(label)
+                .unrecorded() // a secret that is written in the place of its file stays out of the
+                // history
+                .example("belt " + name + " shop shop.txt", "the content of a file")
+                .example("belt " + name + " shop -", "what comes from standard input")
+                .note(
+                        "A service gets it with --%s NAME, as the file %sNAME. The content never changes: make another one under a new name."
+                                .formatted(
+                                        kind.word(),
+                                        kind == SharedFile.Kind.SECRET ? "/run/secrets/" : "/"));
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        String name = call.argument(0);
+        byte[] content = content(call);
+        JsonObject spec =
+                JsonObject.empty()
+                        .put(name, "Name")
+                        .put(KeyValues.of(call.get(label)), "Labels")
+                        .put(Base64.getEncoder().encodeToString(content), "Data");
+        if (call.planning()) {
+            PlanInputs.add(spec);
+            call.out()
+                    .plan(
+                            "+ "
+                                    + kind.word()
+                                    + " "
+                                    + name
+                                    + "  "
+                                    + Words.count(content.length, "byte"));
+            return Exit.DONE;
+        }
+        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
+            String id = apis.changes(apis.manager().client()).createFile(kind, spec);
+            call.out().result(Result.of(kind.word(), name, "created").with("id", id), id);
+            return Exit.DONE;
+        }
+    }
+
+    private byte[] content(Call call) {
+        String word = call.argument(1);
+        byte[] content;
+        try {
+            if (word.equals(STDIN)) {
+                content = call.io().in().readNBytes(kind.maxBytes() + 1);
+            } else {
+                try (InputStream in = Files.newInputStream(call.io().path(word))) {
+                    content = in.readNBytes(kind.maxBytes() + 1);
+                }
+            }
+        } catch (IOException e) {
+            // the word is not repeated: it may be the secret itself, written in the place of a file
+            throw new BeltException.InvalidInput(
+                            FileProblem.UNREADABLE,
+                            "the file for "
+                                    + kind.word()
+                                    + " "
+                                    + call.argument(0)
+                                    + " cannot be read: "
+                                    + FileFailure.reason(e))
+                    .withDetail("the second argument is a file, or - for standard input")
+                    .withRemedy("belt " + kind.word() + " create --help");
+        }
+        if (content.length == 0 || content.length > kind.maxBytes()) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE,
+                    "%s is %s: a %s has 1 to %d bytes"
+                            .formatted(
+                                    word.equals(STDIN) ? "standard input" : word,
+                                    content.length == 0 ? "empty" : "too large",
+                                    kind.word(),
+                                    kind.maxBytes()));
+        }
+        return content;
+    }
+}

@@ -1,0 +1,82 @@
+package belt.cli.command.resource;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Exit;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.cli.command.plan.PlanInputs;
+import belt.cli.command.service.KeyValues;
+import belt.cli.output.Result;
+import belt.client.JsonObject;
+import belt.core.BeltException;
+import belt.core.ShellWords;
+import belt.net.Cidr;
+import belt.operations.api.Apis;
+import belt.operations.invocation.RequestProblem;
+import belt.operations.stack.StackStep;
+/// `belt network create`.
+
+import java.util.List;
+import java.util.Map;
+
+final class NetworkCreate implements Command {
+    private final Opt<Cidr> subnet =
+            Opt.of("--subnet", "CIDR", Cidr::parse)
+                    .help("its addresses; else from the cluster's pool");
+    private final Opt<Boolean> attachable =
+            Opt.flag("--attachable").help("plain containers may use it too");
+    private final Opt<Boolean> internal =
+            Opt.flag("--internal").help("it leads nowhere outside the cluster");
+    private final Opt<List<String>> option =
+            Opt.list("--opt", "KEY=VALUE").help("an option of the driver: encrypted");
+    private final Opt<List<String>> label = Opt.list("-l, --label", "KEY=VALUE").help("a label");
+    private final Opt<String> driver = Opt.text("-d, --driver", "NAME").orElse("overlay").hide();
+
+    @Override
+    public Spec spec() {
+        return Spec.of(Spec.Group.SERVICES, "network create", "Make a network that spans all nodes")
+                .arguments("NAME")
+                .options(subnet, attachable, internal, option, label, driver)
+                .example("belt network create shop", "services on it reach each other by name")
+                .example(
+                        "belt network create --opt encrypted --internal data",
+                        "encrypted between nodes, without a way out");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        String name = call.argument(0);
+        if (!call.get(driver).equals("overlay")) {
+            throw new BeltException.InvalidInput(
+                            RequestProblem.BAD_VALUE,
+                            "the cluster's networks have the driver overlay, not '"
+                                    + call.get(driver)
+                                    + "'")
+                    .withRemedy(
+                            "belt docker network create -d "
+                                    + ShellWords.join(List.of(call.get(driver), name)));
+        }
+        JsonObject body =
+                JsonObject.empty()
+                        .put(name, "Name")
+                        .put(call.get(driver), "Driver")
+                        .put(call.has(attachable), "Attachable")
+                        .put(call.has(internal), "Internal")
+                        .put(KeyValues.of(call.get(option)), "Options")
+                        .put(KeyValues.of(call.get(label)), "Labels");
+        call.find(subnet)
+                .ifPresent(range ->
+                        body.put(List.of(Map.of("Subnet", range.toString())), "IPAM", "Config"));
+        if (call.planning()) {
+            PlanInputs.add(body);
+            new StackStep.CreateNetwork(name, body).lines().forEach(call.out()::plan);
+            return Exit.DONE;
+        }
+        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
+            String id = apis.changes(apis.manager().client()).createNetwork(body);
+            call.out().result(Result.of("network", name, "created").with("id", id), id);
+            return Exit.DONE;
+        }
+    }
+}

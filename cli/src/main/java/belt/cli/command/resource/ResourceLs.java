@@ -1,0 +1,90 @@
+package belt.cli.command.resource;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Exit;
+import belt.cli.command.Globals;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.cli.command.service.TaskTable;
+import belt.cli.output.View;
+/// `belt secret ls`, `belt config ls` and `belt network ls`.
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.core.NaturalOrder;
+import belt.operations.api.Apis;
+import belt.operations.service.Resource;
+import belt.operations.service.ResourceKind;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+final class ResourceLs implements Command {
+    private final Opt<String> format =
+            Opt.text("--format", "TEMPLATE").help("docker's: json, table …, {{.Name}}");
+    private final ResourceKind kind;
+
+    ResourceLs(ResourceKind kind) {
+        this.kind = kind;
+    }
+
+    @Override
+    public Spec spec() {
+        String name = kind.word() + " ls";
+        return Spec.of(Spec.Group.SERVICES, name, "List the " + kind.word() + "s of the cluster")
+                .options(format, Globals.WATCH)
+                .example("belt " + name, "with the services that use them")
+                .example("belt " + name + " -o json", "for programs")
+                .unrecorded();
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
+            ClusterClient client = apis.manager().client();
+            List<Resource> all = kind.list(client);
+            View<Resource> view = view(client.services());
+            call.find(format)
+                    .ifPresentOrElse(
+                            text -> call.out().docker(view, all, text),
+                            () -> call.out().list(view, all));
+            return Exit.DONE;
+        }
+    }
+
+    private View<Resource> view(List<ServiceSummary> services) {
+        View<Resource> view =
+                View.of(kind.word(), Resource::name)
+                        .sortedBy(Comparator.comparing(Resource::name, NaturalOrder.INSTANCE))
+                        .column("ID", each -> TaskTable.id(each.id(), false))
+                        .column("NAME", Resource::name);
+        if (kind == ResourceKind.NETWORK) {
+            view.column("SUBNET", each -> String.join(", ", subnets(each)));
+        }
+        return view.column("USED BY", each -> String.join(", ", kind.users(each, services)))
+                .data(each -> data(each, services))
+                .field("ID", Resource::id)
+                .field("Name", Resource::name);
+    }
+
+    private static List<String> subnets(Resource network) {
+        return network.document().objects("IPAM", "Config").stream()
+                .map(pool -> pool.text("Subnet"))
+                .toList();
+    }
+
+    private Map<String, Object> data(Resource resource, List<ServiceSummary> services) {
+        var data = new LinkedHashMap<String, Object>();
+        data.put("id", resource.id());
+        data.put("name", resource.name());
+        if (kind == ResourceKind.NETWORK) {
+            data.put("subnets", subnets(resource));
+        }
+        data.put("services", kind.users(resource, services));
+        data.put("labels", new TreeMap<>(resource.labels()));
+        return data;
+    }
+}

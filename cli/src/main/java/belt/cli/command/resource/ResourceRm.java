@@ -1,0 +1,74 @@
+package belt.cli.command.resource;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Exit;
+import belt.cli.command.Spec;
+/// `belt secret rm`, `belt config rm` and `belt network rm`.
+import belt.cli.output.Result;
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.core.BeltException;
+import belt.operations.api.Apis;
+import belt.operations.object.ObjectProblem;
+import belt.operations.service.Resource;
+import belt.operations.service.ResourceKind;
+
+import java.util.List;
+
+record ResourceRm(ResourceKind kind) implements Command {
+    @Override
+    public Spec spec() {
+        return Spec.of(
+                        Spec.Group.SERVICES,
+                        kind.word() + " rm",
+                        "Remove " + kind.word() + "s that no service uses")
+                .arguments("NAME…")
+                .example("belt " + kind.word() + " rm old", "refused while a service uses it");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
+            ClusterClient client = apis.manager().client();
+            List<Resource> all = kind.list(client);
+            List<Resource> named =
+                    call.arguments().stream()
+                            .map(word -> kind.require(all, word))
+                            .distinct()
+                            .toList();
+            List<ServiceSummary> services = client.services();
+            named.forEach(each -> requireUnused(each, services));
+            for (Resource each : named) {
+                if (call.planning()) {
+                    call.out().plan("- " + kind.word() + " " + each.name());
+                } else {
+                    kind.remove(apis.changes(client), each);
+                    call.out()
+                            .result(
+                                    Result.of(kind.word(), each.name(), "removed")
+                                            .with("id", each.id()),
+                                    each.name());
+                }
+            }
+            return Exit.DONE;
+        }
+    }
+
+    private void requireUnused(Resource resource, List<ServiceSummary> services) {
+        List<String> users = kind.users(resource, services);
+        if (!users.isEmpty()) {
+            throw new BeltException.Conflict(
+                            ObjectProblem.IN_USE,
+                            kind.word()
+                                    + " "
+                                    + resource.name()
+                                    + " is used by "
+                                    + String.join(", ", users))
+                    .withDetail("nothing was removed")
+                    .withRemedy(
+                            "belt service update --%s-rm %s %s"
+                                    .formatted(kind.word(), resource.name(), users.getFirst()));
+        }
+    }
+}
