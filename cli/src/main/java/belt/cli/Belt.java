@@ -20,7 +20,6 @@ import belt.cli.command.gateway.GatewayCommands;
 import belt.cli.command.history.HistoryCommands;
 import belt.cli.command.inventory.InventoryCommands;
 import belt.cli.command.machine.MachineCommands;
-import belt.cli.command.manager.ManagerCommands;
 import belt.cli.command.migrate.ImportCommands;
 import belt.cli.command.monitor.MonitorCommands;
 import belt.cli.command.net.NetCommands;
@@ -32,6 +31,7 @@ import belt.cli.command.plan.PlanCommands;
 import belt.cli.command.play.PlayCommands;
 import belt.cli.command.power.PowerCommands;
 import belt.cli.command.provider.ProviderCommands;
+import belt.cli.command.resource.ResourceCommands;
 import belt.cli.command.service.ServiceCommands;
 import belt.cli.command.shell.ShellCommands;
 import belt.cli.command.stack.StackCommands;
@@ -39,6 +39,7 @@ import belt.cli.command.support.SupportCommands;
 import belt.cli.command.swarm.SwarmCommands;
 import belt.cli.command.tune.TuneCommands;
 import belt.cli.command.up.UpCommands;
+import belt.cli.command.upgrade.UpgradeCommands;
 import belt.cli.help.CommandHelp;
 import belt.cli.help.Overview;
 import belt.cli.log.FileLoggers;
@@ -51,15 +52,18 @@ import belt.cli.problem.CliProblem;
 import belt.cli.term.ColorMode;
 import belt.cli.term.Interrupts;
 import belt.cli.term.Io;
+import belt.cli.term.TerminalPrompt;
 import belt.core.BeltException;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.state.History;
+
+import org.slf4j.LoggerFactory;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToIntFunction;
-import org.slf4j.LoggerFactory;
 
 /// The `belt` command, callable in-process. {@link Main} only adapts it to the operating system.
 public final class Belt {
@@ -157,13 +161,14 @@ public final class Belt {
                         new BenchCommands(),
                         new OpCommands((words, io) -> run(words, io, tree())),
                         new SupportCommands(),
-                        new ManagerCommands(),
+                        new UpgradeCommands(),
                         new CertificateCommands(),
                         new OperatorCommands(),
                         new TuneCommands(),
                         new ServiceCommands(),
                         new GatewayCommands(),
                         new StackCommands(),
+                        new ResourceCommands(),
                         new DockerMachineCommands(),
                         new ImportCommands(),
                         new BasicCommands());
@@ -284,6 +289,11 @@ public final class Belt {
             if (LoggerFactory.getILoggerFactory() instanceof FileLoggers loggers) {
                 problem.withDetail("what happened is in " + loggers.file().path());
             }
+        }
+        if (TerminalPrompt.isDeclined(problem) && !style.format().equals("json")) {
+            // no failure to explain; the exit code still keeps a command behind && from running
+            io.err().println(problem.getMessage());
+            return exit;
         }
         new FailureReport(io.err(), style).print(problem, exit);
         return exit;

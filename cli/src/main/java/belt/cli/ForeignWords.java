@@ -7,16 +7,12 @@ import java.util.Optional;
 final class ForeignWords {
     private static final Map<String, String> COMMANDS =
             Map.ofEntries(
-                    Map.entry("upgrade", "belt machine upgrade NODE"),
                     Map.entry("drain", "belt node drain NODE"),
                     Map.entry("run", "belt service create IMAGE"),
                     Map.entry("ps", "belt service ps SERVICE"),
                     Map.entry("scale", "belt service scale SERVICE=2"),
-                    Map.entry("apply", "belt up FILE"),
-                    Map.entry("plan", "belt up FILE --plan"),
                     Map.entry("context", "belt cluster ls"),
                     Map.entry("nodes", "belt node ls"),
-                    Map.entry("network", "belt docker network ls"),
                     Map.entry("volume", "belt docker volume ls"),
                     Map.entry("image", "belt docker image ls"),
                     Map.entry("images", "belt docker image ls"),
@@ -39,18 +35,7 @@ final class ForeignWords {
                     Map.entry("task", "belt node ps"),
                     Map.entry("task ls", "belt node ps"),
                     Map.entry("task inspect", "belt docker inspect TASK"),
-                    Map.entry("task rm", "belt service update --force SERVICE"),
-                    Map.entry("network create", "belt docker network create -d overlay NAME"),
-                    Map.entry("network inspect", "belt docker network inspect NAME"),
-                    Map.entry("network rm", "belt docker network rm NAME"),
-                    Map.entry("secret", "belt docker secret ls"),
-                    Map.entry("secret create", "belt docker secret create NAME FILE"),
-                    Map.entry("secret inspect", "belt docker secret inspect NAME"),
-                    Map.entry("secret rm", "belt docker secret rm NAME"),
-                    Map.entry("config ls", "belt docker config ls"),
-                    Map.entry("config create", "belt docker config create NAME FILE"),
-                    Map.entry("config inspect", "belt docker config inspect NAME"),
-                    Map.entry("config rm", "belt docker config rm NAME"));
+                    Map.entry("task rm", "belt service update --force SERVICE"));
 
     private ForeignWords() {}
 

@@ -3,60 +3,112 @@ package belt.cli.help;
 import belt.cli.command.Spec;
 import belt.cli.command.Tree;
 import belt.cli.term.Io;
+
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
-/// What `belt` alone prints, and `belt GROUP`.
+/// The lists of commands: what `belt` alone prints, `belt GROUP`, `belt help commands` and `belt help compat`.
 ///
 /// @param tree the commands
 /// @param io where to look whether a cluster exists
 public record Overview(Tree tree, Io io) {
-    private static final int INDENT = 24;
+    private static final int INDENT = 26;
 
-    /// @param group a first word, to show its commands only; empty for all
+    /// The first words that most work needs, by what one wants to do.
+    private static final String FRONT =
+            """
+            belt: from credentials to converged services, on one machine or thousands
+
+            start here
+              up          Make the cluster that belt.yaml describes, or change it to that
+              down        Remove that cluster with all its machines
+
+            run applications
+              stack       Deploy compose files
+              service     Create, scale and update single services
+              secret      Give services passwords and keys
+              config      Give services files
+              network     Connect services
+              exec        Run a command in a task, or on machines
+              docker      Run the docker CLI against the cluster
+
+            find out what is wrong
+              dashboard   Show the cluster at a glance
+              why         Say why tasks do not run
+              logs        Show what tasks print
+              doctor      Check the nodes and the networks between them
+              events      Show what happens, as it happens
+
+            keep the cluster running
+              upgrade     Upgrade the nodes while their services keep running
+              repair      Set nodes up again
+              node        List, drain, promote and replace nodes
+              cluster     List, back up and restore clusters
+
+            manage machines without a file
+              create      Make machines and turn them into nodes
+              join        Let machines join the cluster
+              ls          List the machines
+              ssh         Log in to a machine
+              rm          Remove machines
+
+            belt COMMAND --help explains a command; belt help CODE explains an error.
+            belt help commands lists all commands; belt help topics lists the other pages.
+            belt help compat lists the spellings of Docker Machine, Swarm and belt 2016.
+            """;
+
+    /// @param group a first word, to show its commands only; empty for the front page
     public String text(String group) {
-        return group.isEmpty() ? everything() : commandsOf(group);
+        if (!group.isEmpty()) {
+            return commandsOf(group);
+        }
+        return Files.isDirectory(io.directory().resolve(".belt"))
+                ? FRONT
+                : FRONT
+                        + "\nNothing is set up here yet. To try belt on this machine, as root: belt up quickstart\n";
     }
 
-    private String everything() {
+    /// Every recommended command.
+    public String commands() {
         var text = new StringBuilder();
-        text.append(
-                "belt: from credentials to converged services, on one machine or thousands\n\n");
-        text.append("examples\n");
-        example(text, "belt up examples/quickstart.yaml", "five local hosts, a cluster, a service");
-        example(text, "belt create 512mb 'node[1:4]'", "make four machines");
-        example(text, "belt swarm join node1 'node[2:4]'", "join three of them to the first");
-        example(text, "belt docker service ls", "what the docker CLI shows of the cluster");
-        example(text, "belt down examples/quickstart.yaml", "take it all away again");
         var groups = new EnumMap<Spec.Group, List<Spec>>(Spec.Group.class);
-        for (String name : tree.names()) {
-            Spec spec = tree.find(name).orElseThrow().spec();
-            if (!spec.hidden() && spec.group() != Spec.Group.DOCKER_MACHINE) {
-                groups.computeIfAbsent(spec.group(), _ -> new ArrayList<>()).add(spec);
-            }
-        }
-        for (Map.Entry<Spec.Group, List<Spec>> each : groups.entrySet()) {
-            text.append('\n').append(each.getKey().title()).append('\n');
-            each.getValue().forEach(spec -> row(text, spec.name(), spec.summary()));
-            if (each.getKey() == Spec.Group.MACHINES && tree.isGroup("machine")) {
-                row(text, "machine VERB", "Docker Machine's verbs, with its flags and exit codes");
-            }
-        }
-        text.append("\nbelt COMMAND --help explains a command, belt help lists the topics.\n");
-        if (!Files.isDirectory(io.directory().resolve(".belt"))) {
-            text.append(
-                    """
+        shown().filter(spec -> !Spellings.isCompat(spec))
+                .forEach(spec ->
+                        groups.computeIfAbsent(spec.group(), _ -> new ArrayList<>()).add(spec));
+        groups.forEach((group, specs) -> {
+            text.append(group.title()).append('\n');
+            specs.forEach(spec -> row(text, spec.name(), spec.summary()));
+            text.append('\n');
+        });
+        return text + "belt COMMAND --help explains one; belt help compat lists other spellings.\n";
+    }
 
-                    Nothing is set up here yet. Three ways in:
-                      belt up examples/quickstart.yaml             five hosts on this machine, as root
-                      belt cluster new --driver generic NAME       servers that you have
-                      belt help providers                          clouds
-                    """);
-        }
-        return text.toString();
+    /// The other commands, each with the recommended one.
+    public String compat() {
+        var text =
+                new StringBuilder(
+                        "commands of Docker Machine, Swarm and earlier versions of belt; all keep working\n");
+        shown().filter(Spellings::isCompat)
+                .sorted(Comparator.comparing(Spec::name))
+                .forEach(spec ->
+                        row(
+                                text,
+                                spec.name(),
+                                Spellings.findRecommended(spec)
+                                        .map(other -> "recommended: " + other)
+                                        .orElse(spec.summary())));
+        return text
+                + "\nlist and remove mean ls and rm; swarmctl may stand in front of a command.\n";
+    }
+
+    private Stream<Spec> shown() {
+        return tree.names().stream()
+                .map(name -> tree.find(name).orElseThrow().spec())
+                .filter(spec -> !spec.hidden());
     }
 
     private String commandsOf(String group) {
@@ -72,11 +124,6 @@ public record Overview(Tree tree, Io io) {
         }
         text.append("\nbelt ").append(group).append(" COMMAND --help explains one.\n");
         return text.toString();
-    }
-
-    private static void example(StringBuilder text, String line, String what) {
-        text.append("  ").append(line).append(" ".repeat(Math.max(2, 46 - line.length())));
-        text.append(what).append('\n');
     }
 
     private static void row(StringBuilder text, String name, String what) {

@@ -3,6 +3,7 @@ package belt.cli.help;
 import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import belt.core.Nearest;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -38,6 +39,7 @@ public final class Topics {
             return topic + "\n\n" + page + "\n";
         }
         var known = new ArrayList<>(NAMES);
+        known.addAll(List.of("commands", "compat", "topics"));
         known.addAll(pages.codes());
         String hint = Nearest.hint(topic, known);
         var problem =
@@ -47,7 +49,7 @@ public final class Topics {
     }
 
     private static String fail(BeltException problem) {
-        throw problem.withRemedy("belt help");
+        throw problem.withRemedy("belt help topics");
     }
 
     /// The list of topics.

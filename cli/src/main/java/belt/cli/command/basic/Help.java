@@ -8,12 +8,15 @@ import belt.cli.help.CommandHelp;
 import belt.cli.help.Overview;
 import belt.cli.help.Topics;
 
+import java.util.Optional;
+
 /// `belt help`.
 final class Help implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.BELT, "help", "Explain a command, a topic or a problem code")
                 .arguments("[TOPIC…]")
+                .example("belt help commands", "all commands")
                 .example("belt help selectors", "how nodes are named and chosen")
                 .example("belt help cluster new", "a command")
                 .example("belt help pattern.invalid", "the code in brackets behind an error")
@@ -23,16 +26,22 @@ final class Help implements Command {
     @Override
     public int run(Call call) {
         String topic = String.join(" ", call.arguments());
-        if (topic.isEmpty()) {
-            call.io().out().print(new Overview(call.tree(), call.io()).text(""));
-            call.io().out().print("\n" + Topics.list());
-        } else if (call.tree().find(topic).isPresent()) {
-            call.io().out().print(CommandHelp.text(call.tree().find(topic).orElseThrow().spec()));
-        } else if (call.tree().isGroup(topic)) {
-            call.io().out().print(new Overview(call.tree(), call.io()).text(topic));
-        } else {
-            call.io().out().print(Topics.text(topic));
-        }
+        var overview = new Overview(call.tree(), call.io());
+        Optional<Command> command = call.tree().find(topic);
+        String text =
+                switch (topic) {
+                    case "" -> overview.text("");
+                    case "commands" -> overview.commands();
+                    case "compat" -> overview.compat();
+                    case "topics" -> Topics.list();
+                    default ->
+                            command.isPresent()
+                                    ? CommandHelp.text(command.get().spec())
+                                    : call.tree().isGroup(topic)
+                                            ? overview.text(topic)
+                                            : Topics.text(topic);
+                };
+        call.io().out().print(text);
         return Exit.DONE;
     }
 }
