@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The walk-through of the README, line by line.
+/// The walk-through of 2016 in docs/reference/docker-machine.md, line by line.
 @Tag("full")
 class WalkThroughIT {
     private static final List<String> NODES = List.of("node1", "node2", "node3", "node4");
