@@ -188,6 +188,7 @@ class ArchitectureTest extends ArchitectureContract {
     void packagesOfTheCommandLineFormNoCycle() {
         slices().matching("belt.cli.(**)").should().beFreeOfCycles().check(main());
         slices().matching("belt.operations.(**)").should().beFreeOfCycles().check(main());
+        slices().matching("belt.playbooks.(**)").should().beFreeOfCycles().check(main());
         slices().matching("belt.provision.ssh.(*)").should().beFreeOfCycles().check(main());
     }
 

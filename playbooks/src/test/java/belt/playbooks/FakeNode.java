@@ -4,10 +4,15 @@ import belt.core.BeltException;
 import belt.core.Sha256;
 import belt.core.ShellWords;
 import belt.core.StopRequest;
+import belt.playbooks.connection.AnsibleFacts;
+import belt.playbooks.connection.NodeConnection;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.Step;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -25,10 +30,9 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// A Debian host in memory with files and packages. Other commands return what the test set, or do nothing and succeed.
-final class FakeNode implements NodeConnection {
+public final class FakeNode implements NodeConnection {
     private static final String FROM_INPUT = "eval \"$(cat)\"";
     private static final Pattern LOOK = Pattern.compile("^for p in (.+); do\nif \\[ -L");
     private static final Pattern EXISTS = Pattern.compile("^\\[ -e (\\S+) ] && echo y$");
@@ -41,14 +45,14 @@ final class FakeNode implements NodeConnection {
     ///
     /// @param kind `file`, `folder` or `link`
     /// @param text a file's content, a link's target
-    record Entry(String kind, int mode, String owner, String text) {
+    public record Entry(String kind, int mode, String owner, String text) {
         String seen() {
             String detail = kind.equals("file") ? Sha256.ofText(text) : text;
             return kind + " " + Integer.toOctalString(mode) + " " + owner + " " + detail;
         }
     }
 
-    final Map<String, Entry> files = new TreeMap<>();
+    public final Map<String, Entry> files = new TreeMap<>();
     final TreeSet<String> packages = new TreeSet<>();
 
     /// Commands of tasks and scripts of steps, in order.
@@ -60,7 +64,7 @@ final class FakeNode implements NodeConnection {
     private final SshTarget target;
     private final Map<String, ExecResult> answers = new LinkedHashMap<>();
 
-    FakeNode(String name, String user) {
+    public FakeNode(String name, String user) {
         target = SshTarget.of(name, "127.0.0.1", 22, user);
     }
 

@@ -3,18 +3,23 @@ package belt.playbooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.StopRequest;
+import belt.playbooks.parse.Playbook;
+import belt.playbooks.run.PlayRunner;
+import belt.playbooks.run.Recap;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import belt.provision.ssh.TestSshd;
 import belt.provision.step.BundleCarrier;
 import belt.provision.step.StepRunner;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// A play on a real sshd with `MaxSessions 1`, tcsh, `requiretty`, no SFTP, and `noexec` for temporary files.
 class HardenedServerIT {

@@ -3,6 +3,10 @@ package belt.playbooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.StopRequest;
+import belt.playbooks.parse.Playbook;
+import belt.playbooks.run.PlayRunner;
+import belt.playbooks.task.TaskEvent;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

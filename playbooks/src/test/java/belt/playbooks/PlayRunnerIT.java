@@ -3,8 +3,13 @@ package belt.playbooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.StopRequest;
-import belt.playbooks.PlayRunner.Options;
-import belt.playbooks.TaskEvent.Outcome;
+import belt.playbooks.connection.Login;
+import belt.playbooks.parse.Playbook;
+import belt.playbooks.run.PlayRunner;
+import belt.playbooks.run.PlayRunner.Options;
+import belt.playbooks.run.Recap;
+import belt.playbooks.task.TaskEvent;
+import belt.playbooks.task.TaskEvent.Outcome;
 import belt.provider.Machine;
 import belt.provision.LocalMachines;
 import belt.provision.ssh.RemoteCommand;
@@ -12,14 +17,16 @@ import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import belt.provision.step.BundleCarrier;
 import belt.provision.step.StepRunner;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// A playbook on two local machines: checked, run, and run again.
 class PlayRunnerIT {
@@ -54,7 +61,7 @@ class PlayRunnerIT {
             """;
 
     @TempDir Path folder;
-    private PlayRunner.Login login =
+    private Login login =
             _ -> {
                 throw new AssertionError("there are no machines yet");
             };

@@ -2,9 +2,11 @@ package belt.playbooks.jinja;
 
 import belt.core.BeltException;
 import belt.core.json.JsonReader;
-import belt.playbooks.VariablesFile;
-import java.util.regex.Pattern;
+import belt.playbooks.yaml.AnsibleYaml;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.regex.Pattern;
 
 /// Filters to and from JSON and YAML.
 final class DataFilters {
@@ -56,7 +58,7 @@ final class DataFilters {
 
     private static @Nullable Object yaml(String text, Given given) {
         try {
-            return text.isBlank() ? null : VariablesFile.data("the text", text);
+            return text.isBlank() ? null : AnsibleYaml.data("the text", text);
         } catch (BeltException.InvalidInput e) {
             throw given.wrong("cannot read " + e.getMessage());
         }

@@ -5,8 +5,9 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.playbooks.Inventory;
+import belt.playbooks.inventory.Inventory;
 import belt.provider.Machine;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -17,17 +17,20 @@ import belt.operations.api.NodeSelection;
 import belt.operations.machine.OutcomeSummary;
 import belt.operations.machine.Rollout;
 import belt.operations.state.StateProblem;
-import belt.playbooks.Inventory;
-import belt.playbooks.InventoryFile;
-import belt.playbooks.PlayRunner;
-import belt.playbooks.Playbook;
-import belt.playbooks.Recap;
-import belt.playbooks.TaskEvent;
+import belt.playbooks.inventory.Inventory;
+import belt.playbooks.inventory.InventoryFile;
+import belt.playbooks.parse.Playbook;
+import belt.playbooks.run.PlayRunner;
+import belt.playbooks.run.Recap;
+import belt.playbooks.task.TaskEvent;
 import belt.provider.Machine;
 import belt.provision.ssh.SshSession;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.BundleCarrier;
 import belt.provision.step.StepRunner;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -41,7 +44,6 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// `belt play`: a playbook in Ansible's form, on machines of the cluster.
 final class Play implements Command {

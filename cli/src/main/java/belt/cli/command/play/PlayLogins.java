@@ -2,11 +2,11 @@ package belt.cli.command.play;
 
 import belt.cli.command.Call;
 import belt.operations.ssh.ClusterSsh;
-import belt.playbooks.PlayRunner;
 import belt.provider.Machine;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import belt.provision.ssh.connect.SshTarget;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Logs in to the machines of a cluster when a playbook first needs them. Thread-safe.
-final class PlayLogins implements PlayRunner.Login {
+final class PlayLogins implements belt.playbooks.connection.Login {
     private final ClusterSsh ssh;
     private final SshClient client;
     private final Set<String> chosen;

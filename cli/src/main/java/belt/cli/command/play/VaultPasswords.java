@@ -3,7 +3,8 @@ package belt.cli.command.play;
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.core.Secret;
-import belt.playbooks.Vault;
+import belt.playbooks.yaml.Vault;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,0 +1,70 @@
+package belt.playbooks.connection;
+
+import static belt.core.ShellWords.quote;
+
+import belt.provision.step.Step;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Optional;
+
+/// Steps that are quickly done by a script in a shell that is open anyway.
+final class ShellSteps {
+    private static final int LARGEST = 64 * 1024;
+    private static final Duration SHORT = Duration.ofMinutes(2);
+
+    private ShellSteps() {}
+
+    /// Empty for steps that take long, send much, or need more than a script.
+    static Optional<String> script(Step step) {
+        return switch (step) {
+            case Step.Exec exec when exec.limit().compareTo(SHORT) <= 0 ->
+                    Optional.of(exec.script());
+            case Step.WriteFile(var path, var content, var mode) when content.length() <= LARGEST ->
+                    Optional.of(write(path, content.getBytes(StandardCharsets.UTF_8), mode));
+            case Step.SendFile(var source, var path, var mode, _) -> send(source, path, mode);
+            case Step.Directory(var path, var mode) ->
+                    Optional.of(
+                            "mkdir -p %1$s && chown 0:0 %1$s && chmod %2$04o %1$s"
+                                    .formatted(quote(path), mode));
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<String> send(Path source, String path, int mode) {
+        try {
+            return Files.size(source) <= LARGEST
+                    ? Optional.of(write(path, Files.readAllBytes(source), mode))
+                    : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty(); // the step itself reports it
+        }
+    }
+
+    /// The file appears under its name only when it is complete, and is never readable for more than its mode says.
+    private static String write(String path, byte[] content, int mode) {
+        int slash = path.lastIndexOf('/') + 1;
+        String fresh =
+                quote(path.substring(0, slash) + "." + path.substring(slash) + ".belt-") + "$$";
+        return """
+        umask 077
+        t=%s
+        %s >"$t" && chmod %04o "$t" && mv -f "$t" %s || { c=$?; rm -f "$t"; exit $c; }
+        """
+                .formatted(fresh, print(content), mode, quote(path));
+    }
+
+    private static String print(byte[] content) {
+        for (byte b : content) {
+            if (b <= 0) { // shells treat a zero, and some treat other bytes, in ways of their own
+                String coded = Base64.getEncoder().encodeToString(content);
+                return "printf %s " + coded + " | base64 -d";
+            }
+        }
+        return "printf %s " + quote(new String(content, StandardCharsets.US_ASCII));
+    }
+}

@@ -1,0 +1,88 @@
+package belt.playbooks.module;
+
+import static belt.core.ShellWords.quote;
+
+import belt.playbooks.task.Arguments;
+import belt.playbooks.task.TaskEvent.Outcome;
+import belt.playbooks.task.TaskResult;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// A command that goes on after its task: `async` with `poll: 0`. The home of the account has a folder for it with the
+/// command, what it prints and at last `rc`, its exit code.
+///
+/// @param id letters and digits
+public record BackgroundJob(String id) {
+    /// The variable by which a playbook knows it.
+    public static final String ID = "ansible_job_id";
+
+    static final String FINISHED = "finished";
+
+    private static final String LOST = "could not find job"; // Ansible's text
+
+    /// A job that a playbook names.
+    public static BackgroundJob named(Arguments args) {
+        String id = args.require("jid");
+        if (!id.matches("\\w+")) {
+            throw args.wrong("jid", "is '" + id + "', which is no job of belt's");
+        }
+        return new BackgroundJob(id);
+    }
+
+    private String folder() {
+        return "d=~/.belt_async/" + id + "\n";
+    }
+
+    /// Begins a command. Its text is in no process list, and it belongs to no session that ends with belt.
+    ///
+    /// @param limit after which it is ended
+    public String start(String command, Duration limit) {
+        return folder()
+                + "(umask 077; mkdir -p \"$d\" && cat >\"$d/input\" && printf '%s\\n' "
+                + quote(command)
+                + " >\"$d/run\") || exit\n"
+                + "setsid sh -c 'timeout \"$2\" sh \"$1/run\" <\"$1/input\" >\"$1/out\" 2>\"$1/err\"\n"
+                + "echo $? >\"$1/code\"; mv \"$1/code\" \"$1/rc\"' job \"$d\" "
+                + limit.toSeconds()
+                + " </dev/null >/dev/null 2>&1 &\n";
+    }
+
+    /// Prints `none`, `runs` or `ended`; after the last one ends as the job did, and prints the same.
+    public String look() {
+        return folder()
+                + "if [ -f \"$d/rc\" ]; then\necho ended; cat \"$d/out\"; cat \"$d/err\" >&2; exit \"$(cat \"$d/rc\")\"\n"
+                + "elif [ -d \"$d\" ]; then echo runs; else echo none; fi";
+    }
+
+    public String remove() {
+        return folder() + "if [ -d \"$d\" ]; then rm -r \"$d\"; else echo none; fi";
+    }
+
+    /// @param more values beside those of every job
+    public TaskResult result(
+            Outcome outcome, boolean finished, Map<String, @Nullable Object> more) {
+        Map<String, @Nullable Object> values = new LinkedHashMap<>(more);
+        values.put(ID, id);
+        values.put("started", 1L);
+        values.put(FINISHED, finished ? 1L : 0L);
+        return TaskResult.of(outcome, List.of(), values);
+    }
+
+    /// The result of a job that has ended.
+    public TaskResult ended(TaskResult done) {
+        TaskResult told = result(done.outcome(), true, done.values());
+        return new TaskResult(done.outcome(), done.lines(), told.values());
+    }
+
+    public TaskResult lost() {
+        return new TaskResult(
+                Outcome.FAILED,
+                List.of(LOST + " " + id),
+                result(Outcome.FAILED, true, Map.of("msg", LOST)).values());
+    }
+}
