@@ -2,11 +2,6 @@ package belt.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,6 +10,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /// `belt up` is interrupted or finds the disk full. It says so, and a second run completes or `down` removes everything.
 @Tag("full")
@@ -77,19 +80,23 @@ class InterruptedUpIT {
         }
     }
 
-    @Test
-    void upGoesOnAfterEachInterruption() throws Exception {
-        interrupt(" active$");
-        interrupt("wait for /run/docker.sock");
-        interrupt("install the node bundle");
-        interrupt(" joining$");
-        interrupt("tasks running|verifying");
+    /// A step that has begun is finished, and the signal may come a step late: neighbours are interrupted in different runs.
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                " active$;wait for /run/docker.sock; joining$",
+                "install the node bundle;tasks running|verifying"
+            })
+    void upContinuesAfterEachInterruption(String moments) throws Exception {
+        for (String when : moments.split(";", -1)) {
+            interrupt(when);
+        }
         operator.belt("up", "-y", file).succeeds();
         assertThat(operator.belt("up", "-y", file).succeeds().out()).startsWith("nothing to do");
     }
 
     private void interrupt(String when) throws Exception {
-        Running up = operator.begin("up", "-y", file);
+        Running up = operator.begin("up", "-v", "-y", file);
         up.awaitErr(Pattern.compile(when));
         up.terminate();
         Operator.Result result = up.end();

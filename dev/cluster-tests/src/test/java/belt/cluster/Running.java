@@ -77,7 +77,8 @@ final class Running {
             said = err.stream().map(line -> line.replaceAll("\\d", "")).distinct().count();
             if (said == before) {
                 process.destroyForcibly();
-                throw new AssertionError(command + " made no progress for " + STALL_TIMEOUT + ": " + err);
+                throw new AssertionError(
+                        command + " made no progress for " + STALL_TIMEOUT + ": " + err);
             }
         }
         for (Thread reader : readers) {

@@ -2,13 +2,14 @@ package belt.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 
 /// A cluster on machines that have a twentieth of a processor each, and with tasks that take all that
 /// a manager's machine has. Everything may be late, and nothing may go wrong.
@@ -34,24 +35,36 @@ class StarvedIT {
                 services:
                   api: {image: hello, deploy: {replicas: 2}}
                 """);
-        withCluster(QUICKSTART, nodes, 5, throttle -> {
-            belt("up", "-y", QUICKSTART);
-            assertThat(throttle.held()).isEqualTo(nodes.size());
-            belt("stack", "deploy", "-y", "-c", "compose.yaml", "shop");
-            belt("service", "update", "-y", "--env-add", "RELEASE=2", "shop_api");
-            belt("doctor");
-            noTaskFailed(4, 0, "web");
-            noTaskFailed(2, 2, "shop_api");
-            noNodeWasDown(nodes);
+        withCluster(
+                QUICKSTART,
+                nodes,
+                5,
+                throttle -> {
+                    belt("up", "-y", QUICKSTART);
+                    assertThat(throttle.held()).isEqualTo(nodes.size());
+                    belt("stack", "deploy", "-y", "-c", "compose.yaml", "shop");
+                    belt("service", "update", "-y", "--env-add", "RELEASE=2", "shop_api");
+                    belt("doctor");
+                    noTaskFailed(4, 0, "web");
+                    noTaskFailed(2, 2, "shop_api");
+                    noNodeWasDown(nodes);
 
-            String leader = leaders().getFirst();
-            String other = MANAGERS.get((MANAGERS.indexOf(leader) + 1) % MANAGERS.size());
-            belt("ssh", leader, "--", "kill -9 $(cat /run/belt/beltd.pid)");
-            belt("-n", other, "node", "update", "-y", "--label-add", "after=election", "worker1");
-            assertThat(leaders()).hasSize(1);
-            noTaskFailed(4, 0, "web");
-            System.out.println(logs(MANAGERS));
-        });
+                    String leader = leaders().getFirst();
+                    String other = MANAGERS.get((MANAGERS.indexOf(leader) + 1) % MANAGERS.size());
+                    belt("ssh", leader, "--", "kill -9 $(cat /run/belt/beltd.pid)");
+                    belt(
+                            "-n",
+                            other,
+                            "node",
+                            "update",
+                            "-y",
+                            "--label-add",
+                            "after=election",
+                            "worker1");
+                    assertThat(leaders()).hasSize(1);
+                    noTaskFailed(4, 0, "web");
+                    System.out.println(logs(MANAGERS));
+                });
     }
 
     @Test
@@ -69,21 +82,29 @@ class StarvedIT {
                         services:
                           web: {image: hello, ports: ["8080:80"], constraints: [node.role==worker]}
                         """);
-        withCluster(file.toString(), nodes, 100, _ -> {
-            belt("up", "-y", file.toString());
-            String beltd = belt("ssh", "manager1", "--", "cat /run/belt/beltd.pid");
-            hog("memory", "manager1", "while :; do tail /dev/zero; echo ended with $?; done");
-            hog(
-                    "processors",
-                    "manager1",
-                    "for i in $(seq 32); do while :; do :; done & done; wait");
-            belt("service", "update", "-y", "--env-add", "RELEASE=2", "web");
-            belt("doctor");
-            assertThat(belt("logs", "memory")).contains("ended with 137");
-            assertThat(belt("ssh", "manager1", "--", "cat /run/belt/beltd.pid")).isEqualTo(beltd);
-            noTaskFailed(1, 1, "web");
-            noNodeWasDown(nodes);
-        });
+        withCluster(
+                file.toString(),
+                nodes,
+                100,
+                _ -> {
+                    belt("up", "-y", file.toString());
+                    String beltd = belt("ssh", "manager1", "--", "cat /run/belt/beltd.pid");
+                    hog(
+                            "memory",
+                            "manager1",
+                            "while :; do tail /dev/zero; echo ended with $?; done");
+                    hog(
+                            "processors",
+                            "manager1",
+                            "for i in $(seq 32); do while :; do :; done & done; wait");
+                    belt("service", "update", "-y", "--env-add", "RELEASE=2", "web");
+                    belt("doctor");
+                    assertThat(belt("logs", "memory")).contains("ended with 137");
+                    assertThat(belt("ssh", "manager1", "--", "cat /run/belt/beltd.pid"))
+                            .isEqualTo(beltd);
+                    noTaskFailed(1, 1, "web");
+                    noNodeWasDown(nodes);
+                });
     }
 
     private void hog(String name, String node, String script) throws Exception {

@@ -2,6 +2,10 @@ package belt.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,9 +17,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Follows docs/tutorial.md from top to bottom.
 ///
@@ -45,7 +46,9 @@ class TutorialIT {
     @Test
     void everyCommandDoesWhatThePageShows(@TempDir Path folder) throws Exception {
         List<Step> steps = steps(Files.readString(Operator.CLONE.resolve("docs/tutorial.md")));
-        assertThat(steps).hasAtLeastOneElementOfType(Write.class).hasAtLeastOneElementOfType(Run.class);
+        assertThat(steps)
+                .hasAtLeastOneElementOfType(Write.class)
+                .hasAtLeastOneElementOfType(Run.class);
         Needs.assumeMet();
         Operator operator =
                 new Operator(Operator.CLONE, folder)
@@ -113,7 +116,8 @@ class TutorialIT {
         List<String> printed = output.lines().map(TutorialIT::squeeze).toList();
         List<String> missing =
                 run.shown().stream()
-                        .filter(line -> printed.stream().noneMatch(pattern(line).asMatchPredicate()))
+                        .filter(line ->
+                                printed.stream().noneMatch(pattern(line).asMatchPredicate()))
                         .toList();
         return result.code() == run.exitCode() && missing.isEmpty()
                 ? ""

@@ -18,6 +18,7 @@ import belt.operations.api.SpecDiff;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.machine.ManagerRules;
 import belt.operations.relocation.Forecast;
+
 import java.util.List;
 import java.util.Map;
 

@@ -6,6 +6,7 @@ import belt.linux.BootId;
 import belt.linux.FileLock;
 import belt.provider.Machine;
 import belt.provider.MachineState;
+
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;

@@ -9,6 +9,7 @@ import belt.linux.NetNamespace;
 import belt.linux.ProcessId;
 import belt.linux.ProcessNamespaces;
 import belt.linux.ProcessStat;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
