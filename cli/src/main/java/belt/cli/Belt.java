@@ -56,14 +56,12 @@ import belt.cli.term.TerminalPrompt;
 import belt.core.BeltException;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.state.History;
-
-import org.slf4j.LoggerFactory;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToIntFunction;
+import org.slf4j.LoggerFactory;
 
 /// The `belt` command, callable in-process. {@link Main} only adapts it to the operating system.
 public final class Belt {

@@ -13,12 +13,10 @@ import belt.cli.fixture.CrossesBoundaries;
 import belt.client.ClusterClient;
 import belt.core.testkit.ArchitectureContract;
 import belt.operations.api.ApiChanges;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 /// Which package may import which, on the operator's side (docs/design/build.md). beltd's side has its own in
 /// `cluster-runtime/daemon`.

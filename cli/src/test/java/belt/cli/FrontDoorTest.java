@@ -3,13 +3,11 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.command.Tree;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// What `belt help` shows, and that nothing is out of its reach.
 class FrontDoorTest {

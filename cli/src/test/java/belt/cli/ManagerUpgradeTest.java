@@ -2,23 +2,20 @@ package belt.cli;
 
 import static belt.cli.Interruption.CTRL_C;
 import static belt.cli.Interruption.KILL;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.Scenario.Attempt;
 import belt.cli.hosts.ChangeGate.Change;
 import belt.cli.hosts.Host;
 import belt.client.ClusterClient;
-
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
-
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 
 /// `belt manager upgrade` in a real cluster.
 @ExtendWith(SharedCluster.Resolver.class)

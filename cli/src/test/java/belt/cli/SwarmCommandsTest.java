@@ -7,12 +7,10 @@ import belt.client.TaskSummary;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.operations.monitor.MonitorStack;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The tokens and the CA of a real cluster.
 class SwarmCommandsTest {

@@ -6,12 +6,10 @@ import belt.provider.Machine;
 import belt.provision.LocalMachines;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
-
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import java.nio.file.Path;
 
 /// `belt tune` on a real host, which has its own value of `net.core.somaxconn` and lacks those that only its host has.
 @Tag("full")

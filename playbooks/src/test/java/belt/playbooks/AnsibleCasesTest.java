@@ -8,10 +8,6 @@ import belt.playbooks.inventory.InventoryFile;
 import belt.playbooks.parse.Playbook;
 import belt.playbooks.run.PlayRunner;
 import belt.playbooks.task.TaskEvent;
-
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +20,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs playbooks as ansible-playbook does. The expected lines are its own: `dev/bench/playbooks/expect` writes them.
 class AnsibleCasesTest {

@@ -10,9 +10,6 @@ import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.Step;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -30,6 +27,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// A Debian host in memory with files and packages. Other commands return what the test set, or do nothing and succeed.
 public final class FakeNode implements NodeConnection {

@@ -12,14 +12,12 @@ import belt.provision.ssh.SshSession;
 import belt.provision.ssh.TestSshd;
 import belt.provision.step.BundleCarrier;
 import belt.provision.step.StepRunner;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// A play on a real sshd with `MaxSessions 1`, tcsh, `requiretty`, no SFTP, and `noexec` for temporary files.
 class HardenedServerIT {

@@ -9,10 +9,6 @@ import belt.playbooks.inventory.InventoryFile;
 import belt.playbooks.parse.Playbook;
 import belt.playbooks.run.PlayRunner;
 import belt.playbooks.task.TaskEvent;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class InventoryVariablesTest {
     @TempDir Path folder;

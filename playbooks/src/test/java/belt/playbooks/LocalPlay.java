@@ -6,7 +6,6 @@ import belt.core.StopRequest;
 import belt.playbooks.parse.Playbook;
 import belt.playbooks.run.PlayRunner;
 import belt.playbooks.task.TaskEvent;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

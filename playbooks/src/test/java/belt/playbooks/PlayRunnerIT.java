@@ -17,16 +17,14 @@ import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import belt.provision.step.BundleCarrier;
 import belt.provision.step.StepRunner;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// A playbook on two local machines: checked, run, and run again.
 class PlayRunnerIT {

@@ -9,12 +9,6 @@ import belt.playbooks.parse.Playbook;
 import belt.playbooks.run.PlayRunner;
 import belt.playbooks.run.Recap;
 import belt.playbooks.task.TaskEvent;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +18,10 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A play with conditions, loops, handlers, variables and results. Modules are tested in `ModulesTest`.
 class PlayRunnerTest {

@@ -5,12 +5,10 @@ import belt.core.testkit.Fuzz;
 import belt.playbooks.inventory.HostPattern;
 import belt.playbooks.inventory.Inventory;
 import belt.playbooks.parse.Playbook;
-
-import org.junit.jupiter.api.Test;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class PlaybookFuzzTest {
     private static final Path EXAMPLES = Path.of("../examples/playbooks");

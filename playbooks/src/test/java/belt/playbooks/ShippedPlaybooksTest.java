@@ -6,12 +6,10 @@ import belt.core.StopRequest;
 import belt.playbooks.parse.Playbook;
 import belt.playbooks.run.PlayRunner;
 import belt.playbooks.run.Recap;
-
-import org.junit.jupiter.api.Test;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 /// What the playbooks in `examples` decide. That they can be read is tested in `PlaybookParserTest`.
 class ShippedPlaybooksTest {

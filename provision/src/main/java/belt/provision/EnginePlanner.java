@@ -11,7 +11,6 @@ import belt.provision.system.Proxy;
 import belt.provision.system.SystemRelease;
 import belt.templates.NodeFile;
 import belt.templates.NodeFileRenderer;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -24,11 +24,6 @@ import belt.provision.step.NodeBundle;
 import belt.provision.step.Plan;
 import belt.provision.step.StepRunner;
 import belt.templates.NodeFileRenderer;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +31,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Two local machines become nodes, with a real engine and a stand-in for `beltd`.
 @Tag("full")

@@ -21,16 +21,14 @@ import belt.provision.step.NodeBundle;
 import belt.provision.step.Plan;
 import belt.provision.step.StepRunner;
 import belt.templates.NodeFileRenderer;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// An account that is not root and may use sudo without a password.
 @Tag("full")

@@ -16,7 +16,6 @@ import belt.operations.invocation.Prompt;
 import belt.operations.state.Access;
 import belt.operations.state.ClusterState;
 import belt.operations.state.Workspace;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

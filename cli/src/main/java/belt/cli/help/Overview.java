@@ -3,7 +3,6 @@ package belt.cli.help;
 import belt.cli.command.Spec;
 import belt.cli.command.Tree;
 import belt.cli.term.Io;
-
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,13 +1,11 @@
 package belt.cli.help;
 
 import belt.cli.command.Spec;
-/// Commands of other programs and of earlier versions that do the job of a recommended one. They
-// keep working, and only
-/// `belt help compat` lists them.
-
 import java.util.Map;
 import java.util.Optional;
 
+/// Commands of other programs and of earlier versions that do the job of a recommended one. They keep working, and only
+/// `belt help compat` lists them.
 final class Spellings {
     /// Each with what is recommended in its place; empty where belt has no command of its own for the job.
     private static final Map<String, String> RECOMMENDED =

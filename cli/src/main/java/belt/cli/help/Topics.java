@@ -3,7 +3,6 @@ package belt.cli.help;
 import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import belt.core.Nearest;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -2,7 +2,6 @@ package belt.cli.term;
 
 import belt.core.Durations;
 import belt.operations.Progress;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

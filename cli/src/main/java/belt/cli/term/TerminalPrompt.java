@@ -5,7 +5,6 @@ import belt.core.Secret;
 import belt.operations.invocation.Prompt;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.invocation.Risk;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

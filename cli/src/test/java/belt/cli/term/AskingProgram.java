@@ -6,7 +6,6 @@ import belt.core.Secret;
 import belt.operations.Progress;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.invocation.Risk;
-
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -3,9 +3,6 @@ package belt.cli.term;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.operations.Progress;
-
-import org.junit.jupiter.api.Test;
-
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -14,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class ProgressTest {
     private static final Instant NOW = Instant.parse("2026-05-04T10:00:04Z");

@@ -4,11 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.term.AskingProgram.Way;
 import belt.provision.ssh.TestSshd;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -19,6 +14,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Questions on a real terminal, while a live display is on it.
 @Tag("full")

@@ -1,7 +1,6 @@
 package belt.client;
 
 import belt.core.BeltException;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -2,7 +2,6 @@ package belt.client;
 
 import belt.core.BeltException;
 import belt.core.Secret;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;

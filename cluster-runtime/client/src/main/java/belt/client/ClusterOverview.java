@@ -1,11 +1,10 @@
 package belt.client;
 
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// What a dashboard shows of the cluster.
 ///

@@ -1,7 +1,6 @@
 package belt.client;
 
 import belt.core.Words;
-
 import java.util.List;
 import java.util.Map;
 

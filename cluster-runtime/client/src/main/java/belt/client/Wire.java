@@ -1,9 +1,6 @@
 package belt.client;
 
 import belt.core.BeltException;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -17,8 +14,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Function;
 import java.util.function.Supplier;
-
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /// Requests to one node's API. Connections are reused; several threads may send requests concurrently, each on its own
 /// connection. The lock guards only the idle connections and is not held during I/O.

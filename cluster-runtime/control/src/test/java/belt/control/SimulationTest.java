@@ -16,9 +16,6 @@ import belt.model.TaskState;
 import belt.model.UpdateOrder;
 import belt.model.UpdateStatus;
 import belt.store.View;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 
 /// Random histories. A failure names its seed; `-Dsimulation.seed=N` runs that one alone, `-Dsimulation.count=N` more of
 /// them.

@@ -3,14 +3,12 @@ package belt.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Deadline;
-
+import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-
-import java.nio.file.Path;
-import java.time.Duration;
 
 @Timeout(60)
 @Tag("full")

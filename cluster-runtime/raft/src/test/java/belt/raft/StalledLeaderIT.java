@@ -3,15 +3,13 @@ package belt.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Deadline;
-
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 
 @Timeout(180)
 @Tag("full")

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.cluster.cloud.Capture;
 import belt.cluster.cloud.CloudBed;
 import belt.cluster.cloud.OwnServer;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /// One cluster across the fake EC2, the fake DigitalOcean and an own server behind NAT, with managers at both clouds.
 class AcrossSitesIT extends CloudClusterContract {

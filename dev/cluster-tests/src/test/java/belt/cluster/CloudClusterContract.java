@@ -3,12 +3,6 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.cloud.CloudBed;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,6 +12,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /// What holds for every cluster that `belt up` makes with default options at the fake clouds.
 abstract class CloudClusterContract extends SharedCluster {

@@ -3,15 +3,13 @@ package belt.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cluster.cloud.CloudBed;
-
+import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-
-import java.nio.file.Path;
 
 /// Files whose own server cannot be in the cluster are refused before a cloud has made a machine.
 @Tag("full")

@@ -2,13 +2,12 @@ package belt.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// An operator's shell for a cluster of local machines: `belt` is on its path, `docker` talks to node1, and
 /// `on NODE …` is the docker command for another node.

@@ -3,7 +3,6 @@ package belt.cluster;
 import belt.core.Deadline;
 import belt.linux.CgroupLayout;
 import belt.linux.MountTable;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -21,9 +21,6 @@ import belt.operations.state.ClusterState;
 import belt.operations.state.SecretWords;
 import belt.provider.IpAddress;
 import belt.provider.Machine;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -39,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// The APIs of a cluster's machines, and which of them to ask: the nodes given with `--host`, else the active node,
 /// else any that answers. Close it to end its connections.

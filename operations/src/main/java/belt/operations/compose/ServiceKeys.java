@@ -5,7 +5,6 @@ import static java.util.Map.entry;
 import belt.core.Constraint;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -6,15 +6,13 @@ import belt.core.Outcome;
 import belt.provider.Batch;
 import belt.provider.Machine;
 import belt.provider.ProviderProblem;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The calls that make machines, each recorded before and after.
 final class CreateCalls {

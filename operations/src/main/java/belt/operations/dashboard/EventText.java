@@ -1,7 +1,6 @@
 package belt.operations.dashboard;
 
 import belt.client.EventStream.Event;
-
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.TreeMap;

@@ -7,7 +7,6 @@ import belt.core.Words;
 import belt.operations.doctor.Cause;
 import belt.operations.doctor.Diagnosis;
 import belt.operations.doctor.Finding;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -14,7 +14,6 @@ import belt.core.yaml.YamlProblem;
 import belt.operations.cluster.PoolRequest;
 import belt.operations.cluster.Providers;
 import belt.provision.system.SystemRelease;
-
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

@@ -9,7 +9,6 @@ import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.api.Polling;
 import belt.operations.invocation.Invocation;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

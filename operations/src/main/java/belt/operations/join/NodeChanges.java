@@ -11,7 +11,6 @@ import belt.operations.api.Polling;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.OperateProblem;
 import belt.operations.machine.ManagerRules;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -10,7 +10,6 @@ import belt.operations.firewall.SiteRules;
 import belt.provider.Capability;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
-
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -10,7 +10,6 @@ import belt.provision.facts.FactsReader;
 import belt.provision.facts.HostFacts;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

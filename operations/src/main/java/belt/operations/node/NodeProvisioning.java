@@ -36,7 +36,6 @@ import belt.provision.step.StepEvent;
 import belt.provision.step.StepRunner;
 import belt.provision.system.SystemRelease;
 import belt.templates.NodeFileRenderer;
-
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package belt.operations.operation;
 
 import belt.core.Words;
 import belt.operations.Progress;
-
 import java.util.stream.Stream;
 
 /// Passes progress on, and keeps it in a line for those who look at the cluster.

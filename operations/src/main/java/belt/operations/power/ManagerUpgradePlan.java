@@ -9,9 +9,6 @@ import belt.operations.relocation.Forecast;
 import belt.operations.relocation.Relocation;
 import belt.provider.Machine;
 import belt.provider.MachineState;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Which managers are upgraded, and in which order. Nothing is changed yet.
 ///

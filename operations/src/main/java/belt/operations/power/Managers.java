@@ -5,7 +5,6 @@ import belt.core.NaturalOrder;
 import belt.operations.invocation.Invocation;
 import belt.operations.invocation.Risks;
 import belt.operations.state.ClusterState;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

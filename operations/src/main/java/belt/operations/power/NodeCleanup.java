@@ -21,7 +21,6 @@ import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.BundleCarrier;
 import belt.provision.step.Plan;
 import belt.provision.step.StepRunner;
-
 import java.util.Collection;
 import java.util.List;
 

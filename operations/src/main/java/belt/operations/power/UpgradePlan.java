@@ -2,7 +2,6 @@ package belt.operations.power;
 
 import belt.client.NodeSummary;
 import belt.operations.relocation.Relocation;
-
 import java.util.List;
 import java.util.stream.Stream;
 

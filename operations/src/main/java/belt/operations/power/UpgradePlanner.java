@@ -4,17 +4,16 @@ import belt.client.NodeSummary;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.relocation.Relocation;
 import belt.provider.Machine;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
 /// Decides which nodes an upgrade changes, and in which way. Changes nothing.
 ///
 /// @param nodes all nodes of the cluster
 /// @param batch how many workers are drained at once
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-
 public record UpgradePlanner(
         ClusterContext clusterContext,
         List<NodeSummary> nodes,

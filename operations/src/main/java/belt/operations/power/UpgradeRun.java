@@ -3,16 +3,15 @@ package belt.operations.power;
 import belt.client.NodeSummary;
 import belt.core.Outcome;
 import belt.operations.Progress;
-/// Carries out an {@link UpgradePlan}.
-///
-/// @param again the command that continues it after an interruption
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.machine.OutcomeSummary;
 import belt.provider.Machine;
-
 import java.util.List;
 
+/// Carries out an {@link UpgradePlan}.
+///
+/// @param again the command that continues it after an interruption
 public record UpgradeRun(ClusterContext clusterContext, Progress progress, String again) {
     public void run(UpgradePlan plan) throws InterruptedException {
         List<NodeSummary> nodes = plan.nodes();

@@ -4,11 +4,9 @@ import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.Constraint;
 import belt.net.Cidr;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// A node as it will be after a change.
 ///

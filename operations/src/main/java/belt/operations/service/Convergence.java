@@ -11,7 +11,6 @@ import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.api.Polling;
 import belt.operations.invocation.Invocation;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

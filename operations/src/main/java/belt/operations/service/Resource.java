@@ -1,7 +1,6 @@
 package belt.operations.service;
 
 import belt.client.JsonObject;
-
 import java.util.Map;
 
 /// A secret, config or network of the cluster.

@@ -10,14 +10,13 @@ import belt.core.NaturalOrder;
 import belt.core.Nearest;
 import belt.operations.api.ApiChanges;
 import belt.operations.state.StateProblem;
-/// What services refer to by name, and how the API finds and removes it.
-
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+/// What services refer to by name, and how the API finds and removes it.
 public enum ResourceKind {
     SECRET("Secrets", "SecretName", "SecretID"),
     CONFIG("Configs", "ConfigName", "ConfigID"),

@@ -18,7 +18,6 @@ import belt.provision.ssh.hostkey.KnownHosts;
 import belt.provision.ssh.key.KeyPassphrases;
 import belt.provision.ssh.key.SshIdentity;
 import belt.provision.ssh.key.SshPublicKey;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,7 +5,6 @@ import belt.core.BeltException;
 import belt.core.Secret;
 import belt.operations.invocation.Environment;
 import belt.operations.invocation.Programs;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

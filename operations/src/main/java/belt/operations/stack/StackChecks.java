@@ -9,7 +9,6 @@ import belt.client.SharedFile.Kind;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.operations.file.FileProblem;
-
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

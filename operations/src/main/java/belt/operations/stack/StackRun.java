@@ -9,7 +9,6 @@ import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.invocation.Invocation;
 import belt.operations.service.ResourceKind;
-
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -10,7 +10,6 @@ import belt.core.yaml.YamlProblem;
 import belt.operations.file.Compose;
 import belt.operations.file.FileProblem;
 import belt.operations.invocation.Environment;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -5,7 +5,6 @@ import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.client.SharedFile.Kind;
-
 import java.util.ArrayList;
 import java.util.List;
 

@@ -7,7 +7,6 @@ import belt.core.Constraint;
 import belt.operations.file.ClusterFile;
 import belt.operations.file.FileProblem;
 import belt.operations.relocation.PlannedNode;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -10,7 +10,6 @@ import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.Words;
 import belt.operations.state.StateProblem;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

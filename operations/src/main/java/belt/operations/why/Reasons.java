@@ -4,7 +4,6 @@ import belt.client.NodeVerdict;
 import belt.client.NodeVerdict.Obstacle;
 import belt.client.TaskSummary;
 import belt.core.Words;
-
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -6,13 +6,11 @@ import belt.client.ClusterOverview;
 import belt.client.ClusterOverview.Node;
 import belt.client.ClusterOverview.Service;
 import belt.client.ClusterOverview.Trouble;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 
 class ProblemsTest {
     private static final Instant NOW = Instant.parse("2026-05-04T12:00:00Z");

@@ -12,17 +12,15 @@ import belt.core.BeltException;
 import belt.operations.compose.ComposeReader;
 import belt.operations.compose.SilentEnvironment;
 import belt.operations.invocation.Environment;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class StackPlanTest {
     private static final String SHOP =

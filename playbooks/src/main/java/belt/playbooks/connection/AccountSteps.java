@@ -8,7 +8,6 @@ import belt.playbooks.PlaybookProblem;
 import belt.provision.ssh.ExecResult;
 import belt.provision.step.Step;
 import belt.provision.step.StepScripts;
-
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,7 +3,6 @@ package belt.playbooks.connection;
 import static belt.core.ShellWords.quote;
 
 import belt.provision.ssh.RemoteCommand;
-
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,6 @@
 package belt.playbooks.connection;
 
 import belt.provision.system.PackageManager;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

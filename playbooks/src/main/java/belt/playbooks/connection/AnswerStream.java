@@ -1,13 +1,11 @@
 package belt.playbooks.connection;
 
 import belt.core.BeltException;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /// What a shell prints, cut into the answers of its scripts: each ends with a line that begins with a mark.
 final class AnswerStream extends ByteArrayOutputStream {

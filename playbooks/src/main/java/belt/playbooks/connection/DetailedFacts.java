@@ -3,15 +3,13 @@ package belt.playbooks.connection;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.jinja.JinjaException;
 import belt.provision.ssh.RemoteCommand;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Facts that take a node some time: read once an expression asks for one of them. Thread-safe.
 public final class DetailedFacts {

@@ -12,11 +12,6 @@ import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.Condition;
 import belt.provision.step.Step;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -34,6 +29,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The operator's own machine, for plays on `localhost` and for `delegate_to: localhost`. As with Ansible, the playbook's
 /// folder is the working directory, and without `become` the operator's own account does everything.

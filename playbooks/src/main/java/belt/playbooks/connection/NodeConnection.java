@@ -5,7 +5,6 @@ import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.Step;
-
 import java.time.Duration;
 import java.util.List;
 

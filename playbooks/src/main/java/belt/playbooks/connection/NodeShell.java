@@ -10,7 +10,6 @@ import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.RemoteProcess;
 import belt.provision.ssh.SshSession;
-
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

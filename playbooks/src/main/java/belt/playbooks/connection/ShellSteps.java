@@ -3,7 +3,6 @@ package belt.playbooks.connection;
 import static belt.core.ShellWords.quote;
 
 import belt.provision.step.Step;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

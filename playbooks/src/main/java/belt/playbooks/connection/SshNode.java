@@ -14,14 +14,12 @@ import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.Plan;
 import belt.provision.step.Step;
 import belt.provision.step.StepRunner;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// A node over SSH. It logs in when it is first needed, and again after a restart.
 public final class SshNode implements NodeConnection {

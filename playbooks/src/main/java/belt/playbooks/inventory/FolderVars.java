@@ -3,9 +3,6 @@ package belt.playbooks.inventory;
 import belt.core.yaml.Place;
 import belt.playbooks.task.Keywords;
 import belt.playbooks.yaml.AnsibleYaml;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The variables of nodes and groups in the folders `group_vars` and `host_vars`. Each file is read once. Not
 /// thread-safe.

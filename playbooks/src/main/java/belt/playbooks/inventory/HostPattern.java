@@ -10,9 +10,6 @@ import belt.playbooks.jinja.JinjaException;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
 import belt.playbooks.task.Keywords;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,6 +18,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// A play's `hosts`: names, ranges, groups and wildcards. `:` or `,` unites them, `:!` takes away, `:&` keeps what both
 /// have. `group[0]` and `group[1:]` are members by their place.

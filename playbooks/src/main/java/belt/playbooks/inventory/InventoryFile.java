@@ -10,9 +10,6 @@ import belt.playbooks.PlaybookProblem;
 import belt.playbooks.task.Keywords;
 import belt.playbooks.yaml.AnsibleYaml;
 import belt.playbooks.yaml.Vault;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -21,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Reads Ansible's inventories, as INI, as YAML, or from a program.
 public final class InventoryFile {

@@ -6,15 +6,13 @@ import belt.playbooks.PlaybookProblem;
 import belt.playbooks.jinja.JinjaException;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Reads an inventory in INI form: `[group]`, `[group:children]`, `[group:vars]`, and hosts with `key=value` behind.
 final class InventoryIni {

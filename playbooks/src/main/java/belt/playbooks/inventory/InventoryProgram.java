@@ -8,9 +8,6 @@ import belt.playbooks.PlaybookProblem;
 import belt.playbooks.connection.LocalNode;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// An inventory that a program prints as JSON when it is called with `--list`.
 final class InventoryProgram {

@@ -3,10 +3,8 @@ package belt.playbooks.jinja;
 import belt.core.BeltException;
 import belt.core.json.JsonReader;
 import belt.playbooks.yaml.AnsibleYaml;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Filters to and from JSON and YAML.
 final class DataFilters {

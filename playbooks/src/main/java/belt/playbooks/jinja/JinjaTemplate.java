@@ -1,12 +1,10 @@
 package belt.playbooks.jinja;
 
 import belt.playbooks.PlaybookProblem;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// A text with `{{ … }}` and `{% … %}`, parsed once.
 public final class JinjaTemplate {

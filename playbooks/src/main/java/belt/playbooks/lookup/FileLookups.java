@@ -11,9 +11,6 @@ import belt.playbooks.task.SearchPath;
 import belt.playbooks.task.Task;
 import belt.playbooks.task.Wildcard;
 import belt.playbooks.yaml.Vault;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Looks up files, variables and outputs on the operator's machine; what only arranges lists is in {@link ListLookups}.
 ///

@@ -2,15 +2,13 @@ package belt.playbooks.lookup;
 
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.jinja.JinjaException;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// The lookups that arrange values in lists, for `with_…` and `query`.
 final class ListLookups {

@@ -4,9 +4,6 @@ import belt.core.FileFailure;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.jinja.JinjaException;
 import belt.playbooks.jinja.ShaCrypt;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -23,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// What `lookup('password', …)` gives: a random password that is kept in a file on the operator's machine, in Ansible's
 /// form, `PASSWORD salt=SALT`. Whoever reads or writes the file locks it, so that all nodes get the same one.

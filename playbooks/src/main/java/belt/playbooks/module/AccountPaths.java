@@ -6,9 +6,6 @@ import belt.playbooks.connection.Actor;
 import belt.playbooks.connection.NodeConnection;
 import belt.playbooks.task.Arguments;
 import belt.provision.ssh.ExecResult;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Fits a module's arguments to the account that it runs as: the home folder for `~` in paths, and the owner of new
 /// files.

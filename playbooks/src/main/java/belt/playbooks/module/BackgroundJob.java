@@ -5,13 +5,11 @@ import static belt.core.ShellWords.quote;
 import belt.playbooks.task.Arguments;
 import belt.playbooks.task.TaskEvent.Outcome;
 import belt.playbooks.task.TaskResult;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// A command that goes on after its task: `async` with `poll: 0`. The home of the account has a folder for it with the
 /// command, what it prints and at last `rc`, its exit code.

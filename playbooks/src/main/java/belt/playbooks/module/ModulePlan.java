@@ -3,14 +3,12 @@ package belt.playbooks.module;
 import belt.core.Secret;
 import belt.playbooks.task.Inherited;
 import belt.provision.step.Step;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// What a task has to do on one node.
 public sealed interface ModulePlan {

@@ -6,7 +6,6 @@ import belt.core.BeltException;
 import belt.core.Sha256;
 import belt.playbooks.task.Arguments;
 import belt.provision.step.Step;
-
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,6 @@ import belt.core.yaml.YamlNode.Mapping;
 import belt.core.yaml.YamlNode.Pair;
 import belt.core.yaml.YamlNode.Scalar;
 import belt.playbooks.PlaybookProblem;
-
 import java.util.ArrayList;
 import java.util.Optional;
 

@@ -2,7 +2,6 @@ package belt.playbooks.parse;
 
 import belt.core.BeltException;
 import belt.core.ShellWords;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -11,7 +11,6 @@ import belt.playbooks.task.Inherited;
 import belt.playbooks.task.SearchPath;
 import belt.playbooks.task.Task;
 import belt.playbooks.yaml.Vault;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

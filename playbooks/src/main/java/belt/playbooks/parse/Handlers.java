@@ -3,7 +3,6 @@ package belt.playbooks.parse;
 import belt.core.Nearest;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.task.Task;
-
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -10,12 +10,10 @@ import belt.playbooks.task.ModuleArgument;
 import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.TemplateCheck;
 import belt.playbooks.yaml.AnsibleYaml;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Parses a task's module arguments: a mapping, a line of `key=value`, or free text.
 final class ModuleArguments {

@@ -11,7 +11,6 @@ import belt.playbooks.task.Inherited;
 import belt.playbooks.task.Keywords;
 import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.Task;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

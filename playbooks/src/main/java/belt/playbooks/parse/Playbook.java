@@ -12,9 +12,6 @@ import belt.playbooks.task.Task;
 import belt.playbooks.yaml.AnsibleYaml;
 import belt.playbooks.yaml.Mistakes;
 import belt.playbooks.yaml.Vault;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// A playbook in Ansible's form: a list of plays, each with tasks for some hosts. The supported subset of Ansible is
 /// described in docs/reference/playbook.md; everything else is an error, never ignored.

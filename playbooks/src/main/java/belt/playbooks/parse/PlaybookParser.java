@@ -12,9 +12,6 @@ import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.Task;
 import belt.playbooks.yaml.AnsibleYaml;
 import belt.playbooks.yaml.Mistakes;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Turns YAML into plays, and checks everything that can be checked without a node.
 final class PlaybookParser {

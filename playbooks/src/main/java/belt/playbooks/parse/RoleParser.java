@@ -12,9 +12,6 @@ import belt.playbooks.task.Role;
 import belt.playbooks.task.Task;
 import belt.playbooks.task.TemplateCheck;
 import belt.playbooks.yaml.AnsibleYaml;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Reads roles: folders with tasks, handlers, variables and files.
 public final class RoleParser {

@@ -6,7 +6,6 @@ import belt.playbooks.PlaybookProblem;
 import belt.playbooks.task.Entry;
 import belt.playbooks.task.Task;
 import belt.playbooks.task.Wildcard;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

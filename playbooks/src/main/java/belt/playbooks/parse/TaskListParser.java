@@ -12,7 +12,6 @@ import belt.playbooks.task.Inherited;
 import belt.playbooks.task.Keywords;
 import belt.playbooks.yaml.AnsibleYaml;
 import belt.playbooks.yaml.Mistakes;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

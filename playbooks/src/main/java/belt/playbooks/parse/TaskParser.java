@@ -14,9 +14,6 @@ import belt.playbooks.task.Task;
 import belt.playbooks.task.TemplateCheck;
 import belt.playbooks.yaml.AnsibleYaml;
 import belt.playbooks.yaml.Mistakes;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Reads one task that calls a module.
 final class TaskParser {

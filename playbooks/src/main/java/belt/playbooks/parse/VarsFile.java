@@ -8,9 +8,6 @@ import belt.playbooks.jinja.JinjaException;
 import belt.playbooks.task.Keywords;
 import belt.playbooks.task.TemplateCheck;
 import belt.playbooks.yaml.AnsibleYaml;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// An entry of a play's `vars_files`.
 ///

@@ -8,7 +8,6 @@ import belt.playbooks.inventory.HostPattern;
 import belt.playbooks.jinja.Scope;
 import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.Task;
-
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

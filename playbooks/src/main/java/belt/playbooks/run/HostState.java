@@ -21,9 +21,6 @@ import belt.playbooks.task.Task;
 import belt.playbooks.task.TaskEvent.Outcome;
 import belt.playbooks.task.TaskResult;
 import belt.provision.ssh.connect.SshTarget;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -36,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /// One node while a playbook runs: its variables, its notified handlers and its counts. Tasks of one node run one after
 /// another; the lock of this object lets tasks of other nodes read its variables.

@@ -3,14 +3,12 @@ package belt.playbooks.run;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
 import belt.playbooks.task.Entry;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.AbstractMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// A mapping whose values are found when they are asked for: `hostvars`, and the variables of each node in it.
 final class HostVars extends AbstractMap<String, @Nullable Object> {

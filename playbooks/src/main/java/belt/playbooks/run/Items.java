@@ -5,13 +5,11 @@ import belt.playbooks.jinja.JinjaException;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
 import belt.playbooks.task.Task;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The items of a task's loop on one node.
 record Items(Task task, HostState host) {

@@ -49,9 +49,6 @@ import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.step.Step;
 import belt.provision.system.PackageManager;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -61,6 +58,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Runs a module on a node: looks at its state, plans, and carries the plan out unless it only checks.
 ///

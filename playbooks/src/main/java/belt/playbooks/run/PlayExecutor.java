@@ -21,9 +21,6 @@ import belt.playbooks.task.Task;
 import belt.playbooks.task.TaskEvent;
 import belt.playbooks.yaml.Mistakes;
 import belt.playbooks.yaml.Vault;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /// Runs the tasks of one play on one batch of nodes: each task on all of them before the next one. A node whose task
 /// fails drops out of its block; without a `rescue` it drops out of the play. One thread runs it.

@@ -14,9 +14,6 @@ import belt.playbooks.parse.Playbook;
 import belt.playbooks.task.TaskEvent;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.StepRunner;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -30,6 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Runs a playbook on nodes as Ansible's default strategy does: each task on all nodes before the next one; a node whose
 /// task fails drops out, the others go on.

@@ -9,7 +9,6 @@ import belt.playbooks.jinja.Scope;
 import belt.playbooks.task.Inherited;
 import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.Task;
-
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

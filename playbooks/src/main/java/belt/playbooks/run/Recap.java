@@ -1,7 +1,6 @@
 package belt.playbooks.run;
 
 import belt.core.BeltException;
-
 import java.util.Optional;
 
 /// One node's totals at the end.

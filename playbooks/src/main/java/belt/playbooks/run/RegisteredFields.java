@@ -9,7 +9,6 @@ import belt.playbooks.task.Arguments;
 import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.TaskEvent;
 import belt.playbooks.task.TaskResult;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,12 +5,10 @@ import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
 import belt.playbooks.task.ModuleArgument;
 import belt.playbooks.task.Task;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Renders the arguments of a task for one node and one item.
 final class TaskArguments {

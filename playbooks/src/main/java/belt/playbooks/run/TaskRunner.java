@@ -18,9 +18,6 @@ import belt.playbooks.task.Task;
 import belt.playbooks.task.TaskEvent;
 import belt.playbooks.task.TaskEvent.Outcome;
 import belt.playbooks.task.TaskResult;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Runs one task on one node: conditions, items, arguments, the module, then what its author says about the result.
 final class TaskRunner {

@@ -4,9 +4,6 @@ import belt.core.BeltException;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.PythonLiteral;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// A module's arguments for one node and one loop item, with templates rendered.
 ///

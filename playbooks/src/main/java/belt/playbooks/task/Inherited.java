@@ -5,9 +5,6 @@ import belt.core.yaml.YamlNode.Mapping;
 import belt.core.yaml.YamlNode.Sequence;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.yaml.AnsibleYaml;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// What a task has from the play, the blocks, the imports and the role around it, and from its own keys of that kind.
 ///

@@ -10,14 +10,12 @@ import belt.playbooks.PlaybookProblem;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.yaml.AnsibleYaml;
 import belt.playbooks.yaml.Mistakes;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the keys of plays, blocks and tasks, and says where a value has the wrong form.
 public final class Keywords {

@@ -1,9 +1,8 @@
 package belt.playbooks.task;
 
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// A role as one place of a playbook uses it.
 ///

@@ -2,7 +2,6 @@ package belt.playbooks.task;
 
 import belt.core.BeltException;
 import belt.playbooks.PlaybookProblem;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,14 +3,12 @@ package belt.playbooks.task;
 import belt.core.BeltException;
 import belt.core.yaml.Place;
 import belt.playbooks.PlaybookProblem;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// One task of a play, checked, templates not yet rendered.
 ///

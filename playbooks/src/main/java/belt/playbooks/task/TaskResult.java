@@ -1,12 +1,10 @@
 package belt.playbooks.task;
 
 import belt.playbooks.task.TaskEvent.Outcome;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The result of one run of a module.
 ///

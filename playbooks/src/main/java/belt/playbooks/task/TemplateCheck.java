@@ -5,11 +5,9 @@ import belt.core.yaml.Place;
 import belt.playbooks.jinja.JinjaException;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.yaml.Mistakes;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Finds templates and expressions that cannot be parsed, before anything runs.
 public final class TemplateCheck {

@@ -5,12 +5,10 @@ import belt.core.FileFailure;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.yaml.AnsibleYaml;
 import belt.playbooks.yaml.Vault;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Variables in YAML or JSON, for `--extra-vars`.
 public final class VariablesFile {

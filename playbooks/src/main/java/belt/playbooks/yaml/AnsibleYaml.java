@@ -10,9 +10,6 @@ import belt.core.yaml.YamlNode.Pair;
 import belt.core.yaml.YamlNode.Scalar;
 import belt.core.yaml.YamlNode.Sequence;
 import belt.playbooks.PlaybookProblem;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// YAML with Ansible's semantics. Plain scalars are read by the rules of YAML 1.1 (`yes` is true, `0644` is octal), not
 /// of YAML 1.2; rare scalars that the two read differently are rejected.

@@ -1,7 +1,6 @@
 package belt.playbooks.yaml;
 
 import belt.core.BeltException;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

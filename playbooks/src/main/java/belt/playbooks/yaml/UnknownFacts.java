@@ -2,7 +2,6 @@ package belt.playbooks.yaml;
 
 import belt.core.yaml.YamlNode;
 import belt.playbooks.PlaybookProblem;
-
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

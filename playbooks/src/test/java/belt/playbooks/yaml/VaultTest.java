@@ -9,15 +9,13 @@ import belt.core.StopRequest;
 import belt.playbooks.FakeNode;
 import belt.playbooks.parse.Playbook;
 import belt.playbooks.run.PlayRunner;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// A playbook whose variables `ansible-vault` has encrypted, with the password `open sesame`.
 class VaultTest {

@@ -6,7 +6,6 @@ import belt.provision.ProvisionProblem;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

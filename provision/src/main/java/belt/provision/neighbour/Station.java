@@ -9,10 +9,6 @@ import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import belt.provision.step.LineTail;
 import belt.provision.step.NodeBundle;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +16,8 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// {@link PassOn} on one machine, over a connection of its own: when that ends, so does the program.
 final class Station implements AutoCloseable {

@@ -4,16 +4,10 @@ import belt.core.BeltException;
 import belt.provision.ssh.connect.SshProblem;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.ssh.key.SshPublicKey;
-
 import com.jcraft.jsch.ChannelDirectTCPIP;
 import com.jcraft.jsch.HostKey;
 import com.jcraft.jsch.JSchException;
 import com.jcraft.jsch.Session;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -22,6 +16,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A connection to a machine. Thread-safe: at most eight commands and transfers run at the same time (OpenSSH allows
 /// ten by default), the others wait. Closing it ends everything on it.

@@ -11,7 +11,6 @@ import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.RemoteStream;
 import belt.provision.ssh.SshSession;
 import belt.provision.ssh.connect.SshProblem;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

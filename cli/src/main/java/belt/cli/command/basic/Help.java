@@ -7,7 +7,6 @@ import belt.cli.command.Spec;
 import belt.cli.help.CommandHelp;
 import belt.cli.help.Overview;
 import belt.cli.help.Topics;
-
 import java.util.Optional;
 
 /// `belt help`.

@@ -13,7 +13,6 @@ import belt.operations.doctor.Diagnosis;
 import belt.operations.doctor.Path;
 import belt.operations.why.Details;
 import belt.operations.why.Explanation;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

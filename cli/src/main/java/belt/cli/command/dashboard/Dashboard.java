@@ -15,7 +15,6 @@ import belt.operations.dashboard.Board;
 import belt.operations.dashboard.BoardFeed;
 import belt.operations.why.Details;
 import belt.operations.why.Explainer;
-
 import java.time.Instant;
 import java.time.ZoneId;
 

@@ -16,9 +16,6 @@ import belt.operations.api.Apis;
 import belt.operations.dashboard.EventFeed;
 import belt.operations.dashboard.EventText;
 import belt.operations.invocation.RequestProblem;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// `belt events`.
 final class Events implements Command {

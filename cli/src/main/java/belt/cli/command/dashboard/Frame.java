@@ -15,7 +15,6 @@ import belt.operations.dashboard.Board;
 import belt.operations.dashboard.EventText;
 import belt.operations.dashboard.NodeGroups;
 import belt.operations.dashboard.Problem;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -6,10 +6,8 @@ import belt.core.json.Json;
 import belt.operations.dashboard.Board;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.why.Details;
-
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.BindException;

@@ -15,7 +15,6 @@ import belt.operations.node.EngineMove;
 import belt.operations.node.NodeProvisioning;
 import belt.provider.Machine;
 import belt.provision.system.SystemRelease;
-
 import java.util.List;
 
 /// `belt machine provision` and `belt machine regenerate-certs`: the same work, with or without new certificates.

@@ -7,7 +7,6 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.playbooks.inventory.Inventory;
 import belt.provider.Machine;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

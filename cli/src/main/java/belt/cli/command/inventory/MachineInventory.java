@@ -9,15 +9,13 @@ import belt.operations.state.NodeFacts;
 import belt.playbooks.inventory.Inventory;
 import belt.provider.Machine;
 import belt.provision.ssh.hostkey.KnownHosts;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// A cluster's machines with their groups: each label as `KEY_VALUE`, the provider, the region, `managers` and `workers`.
 public final class MachineInventory {

@@ -2,10 +2,8 @@ package belt.cli.command.node;
 
 import belt.cli.command.Catalog;
 import belt.cli.command.Command;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Commands about a cluster's nodes.
 public final class NodeCommands implements Catalog {

@@ -14,7 +14,6 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.join.JoinProblem;
 import belt.operations.machine.ManagerRules;
 import belt.operations.relocation.Forecast;
-
 import java.util.List;
 
 /// `belt node promote` and `belt node demote`.

@@ -18,7 +18,6 @@ import belt.operations.api.SpecDiff;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.machine.ManagerRules;
 import belt.operations.relocation.Forecast;
-
 import java.util.List;
 import java.util.Map;
 

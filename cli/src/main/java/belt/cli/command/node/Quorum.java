@@ -7,7 +7,6 @@ import belt.operations.api.Polling;
 import belt.operations.invocation.Risk;
 import belt.operations.invocation.Risks;
 import belt.operations.power.Managers;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

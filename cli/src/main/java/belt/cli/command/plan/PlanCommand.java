@@ -9,7 +9,6 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.operations.state.SecretWords;
-
 import java.nio.file.Path;
 import java.util.List;
 

@@ -4,13 +4,11 @@ import belt.cli.command.Call;
 import belt.core.BeltException;
 import belt.operations.invocation.RequestProblem;
 import belt.playbooks.task.VariablesFile;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// The values of `--extra-vars`: `key=value`, several of them, `@file`, or a mapping in JSON or YAML. The later wins.
 final class ExtraVars {

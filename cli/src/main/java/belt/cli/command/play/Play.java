@@ -28,9 +28,6 @@ import belt.provision.ssh.SshSession;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.BundleCarrier;
 import belt.provision.step.StepRunner;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -44,6 +41,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// `belt play`: a playbook in Ansible's form, on machines of the cluster.
 final class Play implements Command {

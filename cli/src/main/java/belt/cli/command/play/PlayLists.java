@@ -3,7 +3,6 @@ package belt.cli.command.play;
 import belt.cli.command.Call;
 import belt.cli.output.View;
 import belt.playbooks.parse.Playbook;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

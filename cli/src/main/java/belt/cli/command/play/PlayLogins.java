@@ -6,7 +6,6 @@ import belt.provider.Machine;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
 import belt.provision.ssh.connect.SshTarget;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,6 @@ import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.core.Secret;
 import belt.playbooks.yaml.Vault;
-
 import java.util.ArrayList;
 import java.util.List;
 

@@ -13,17 +13,16 @@ import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.Words;
-/// `belt secret create` and `belt config create`.
 import belt.operations.api.Apis;
 import belt.operations.file.FileProblem;
 import belt.operations.invocation.RequestProblem;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.util.Base64;
 import java.util.List;
 
+/// `belt secret create` and `belt config create`.
 final class FileCreate implements Command {
     private static final String STDIN = "-";
 

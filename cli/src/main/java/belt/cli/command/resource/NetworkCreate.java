@@ -15,11 +15,10 @@ import belt.net.Cidr;
 import belt.operations.api.Apis;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.stack.StackStep;
-/// `belt network create`.
-
 import java.util.List;
 import java.util.Map;
 
+/// `belt network create`.
 final class NetworkCreate implements Command {
     private final Opt<Cidr> subnet =
             Opt.of("--subnet", "CIDR", Cidr::parse)

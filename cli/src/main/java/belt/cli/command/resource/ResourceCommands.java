@@ -3,13 +3,11 @@ package belt.cli.command.resource;
 import belt.cli.command.Catalog;
 import belt.cli.command.Command;
 import belt.operations.service.ResourceKind;
-/// `belt secret`, `belt config` and `belt network`, each with the same four verbs.
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
+/// `belt secret`, `belt config` and `belt network`, each with the same four verbs.
 public final class ResourceCommands implements Catalog {
     private static final List<String> NAMES =
             List.of(

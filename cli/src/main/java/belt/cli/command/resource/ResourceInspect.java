@@ -9,7 +9,6 @@ import belt.client.JsonObject;
 import belt.operations.api.Apis;
 import belt.operations.service.Resource;
 import belt.operations.service.ResourceKind;
-
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -8,20 +8,19 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.service.TaskTable;
 import belt.cli.output.View;
-/// `belt secret ls`, `belt config ls` and `belt network ls`.
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.NaturalOrder;
 import belt.operations.api.Apis;
 import belt.operations.service.Resource;
 import belt.operations.service.ResourceKind;
-
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+/// `belt secret ls`, `belt config ls` and `belt network ls`.
 final class ResourceLs implements Command {
     private final Opt<String> format =
             Opt.text("--format", "TEMPLATE").help("docker's: json, table …, {{.Name}}");

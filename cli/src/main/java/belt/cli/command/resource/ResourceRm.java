@@ -4,7 +4,6 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
-/// `belt secret rm`, `belt config rm` and `belt network rm`.
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
@@ -13,9 +12,9 @@ import belt.operations.api.Apis;
 import belt.operations.object.ObjectProblem;
 import belt.operations.service.Resource;
 import belt.operations.service.ResourceKind;
-
 import java.util.List;
 
+/// `belt secret rm`, `belt config rm` and `belt network rm`.
 record ResourceRm(ResourceKind kind) implements Command {
     @Override
     public Spec spec() {

@@ -6,7 +6,6 @@ import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.client.JsonObject;
 import belt.core.json.Json;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -17,7 +17,6 @@ import belt.operations.api.Apis;
 import belt.operations.compose.EnvFile;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.service.ResourceKind;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,6 @@ import belt.core.Secret;
 import belt.operations.compose.CommandWords;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.stack.RegistryLogins;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

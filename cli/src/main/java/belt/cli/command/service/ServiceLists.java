@@ -11,7 +11,6 @@ import belt.core.BeltException;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.service.Resource;
 import belt.operations.service.ResourceKind;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

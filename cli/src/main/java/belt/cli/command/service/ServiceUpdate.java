@@ -21,7 +21,6 @@ import belt.operations.api.SpecDiff;
 import belt.operations.compose.CommandWords;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.service.ResourceKind;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package belt.cli.command.service;
 
 import belt.client.JsonObject;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

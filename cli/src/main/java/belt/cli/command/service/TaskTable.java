@@ -13,7 +13,6 @@ import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.NaturalOrder;
 import belt.core.Words;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -21,7 +21,6 @@ import belt.operations.ssh.Login;
 import belt.operations.state.ClusterState;
 import belt.operations.state.StateProblem;
 import belt.provider.Machine;
-
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -20,7 +20,6 @@ import belt.operations.up.UpPlanner;
 import belt.operations.up.UpRunner;
 import belt.operations.up.UpStep;
 import belt.provider.Machine;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

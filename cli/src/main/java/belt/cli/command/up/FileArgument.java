@@ -6,7 +6,6 @@ import belt.core.BeltException;
 import belt.operations.file.ClusterFile;
 import belt.operations.file.ClusterFileReader;
 import belt.operations.file.FileProblem;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -38,7 +38,6 @@ import belt.operations.up.UpRisks;
 import belt.operations.up.UpRunner;
 import belt.operations.up.UpStep;
 import belt.provider.ProviderType;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -17,7 +17,6 @@ import belt.operations.node.NodeProvisioning;
 import belt.provider.Machine;
 import belt.provision.step.Plan;
 import belt.provision.system.SystemRelease;
-
 import java.util.List;
 import java.util.Optional;
 

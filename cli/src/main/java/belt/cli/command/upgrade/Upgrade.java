@@ -29,7 +29,6 @@ import belt.operations.power.UpgradePlan;
 import belt.operations.power.UpgradePlanner;
 import belt.operations.power.UpgradeRun;
 import belt.provider.Machine;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,12 +2,10 @@ package belt.cli.command.upgrade;
 
 import belt.cli.command.Catalog;
 import belt.cli.command.Command;
-
-import org.jspecify.annotations.Nullable;
-/// Commands that bring the software of nodes to what it should be.
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
+/// Commands that bring the software of nodes to what it should be.
 public final class UpgradeCommands implements Catalog {
     @Override
     public List<String> names() {

@@ -9,10 +9,6 @@ import belt.operations.dashboard.Board;
 import belt.operations.state.StateProblem;
 import belt.operations.why.Details;
 import belt.operations.why.Explanation;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -21,6 +17,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 class WebDashboardTest {
     private static final Node NODE =

@@ -3,17 +3,15 @@ package belt.agent.container;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.engine.DockerEngine;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Ensures that an image is on the node before a container needs it. A local image is used without asking the registry
 /// (docs/adr/0081); tasks that need the same missing image, with the same credentials, share one pull.

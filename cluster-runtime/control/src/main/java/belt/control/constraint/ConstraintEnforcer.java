@@ -14,9 +14,6 @@ import belt.store.Change;
 import belt.store.Store;
 import belt.store.View;
 import belt.store.Watch;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -29,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Rejects tasks whose node no longer meets their service's constraints or has fewer resources (swarm-semantics §1.9).
 /// It changes the observed state, not the desired one: the orchestrator replaces a rejected task like any other.

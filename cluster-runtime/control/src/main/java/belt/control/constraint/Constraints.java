@@ -6,7 +6,6 @@ import belt.core.Constraint;
 import belt.model.Node;
 import belt.model.Role;
 import belt.net.Cidr;
-
 import java.util.List;
 
 /// Holds the constraints of a spec against a node of the store; all of them must be met.

@@ -6,7 +6,6 @@ import belt.model.EngineDescription;
 import belt.model.EngineDescription.Plugin;
 import belt.model.Node;
 import belt.model.Platform;
-
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;

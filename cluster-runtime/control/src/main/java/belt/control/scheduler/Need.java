@@ -17,9 +17,6 @@ import belt.model.ServiceSpec;
 import belt.model.TaskRuntime;
 import belt.model.TaskSpec;
 import belt.store.SpecNetworks;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -28,6 +25,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The requirements of one spec's tasks for a node, computed once, with the counts of these tasks.
 final class Need {

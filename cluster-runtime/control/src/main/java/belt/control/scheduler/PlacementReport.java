@@ -12,7 +12,6 @@ import belt.model.Service;
 import belt.model.Task;
 import belt.store.SpecNetworks;
 import belt.store.View;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -8,10 +8,8 @@ import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.store.View;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Whether a task matches its service's current spec (swarm-semantics §2.4). Labels, the number of replicas and the
 /// update settings do not matter; the placement matters only where the task's node no longer meets it.

@@ -13,11 +13,6 @@ import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskRuntime;
 import belt.store.Store;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -25,6 +20,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The orchestrator's view of the store: the nodes, the services with their slots, and the specs from which tasks were
 /// created. Updated only by the orchestrator.

@@ -4,10 +4,8 @@ import belt.core.BeltException;
 import belt.core.codec.RecordCodec;
 import belt.core.testkit.Fuzz;
 import belt.model.Node;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class ConstraintFuzzTest {
     @Test

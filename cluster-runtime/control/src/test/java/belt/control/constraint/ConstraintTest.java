@@ -7,13 +7,11 @@ import belt.control.Specs;
 import belt.core.BeltException;
 import belt.core.Constraint;
 import belt.model.Node;
-
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.util.List;
-import java.util.Map;
 
 class ConstraintTest {
     private final Node node =

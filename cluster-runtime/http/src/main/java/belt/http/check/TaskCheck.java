@@ -12,9 +12,6 @@ import belt.model.RestartPolicy;
 import belt.model.TaskRuntime;
 import belt.model.TaskSpec;
 import belt.model.TemplateField;
-
-import org.jspecify.annotations.Nullable;
-
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Validates task templates.
 final class TaskCheck {

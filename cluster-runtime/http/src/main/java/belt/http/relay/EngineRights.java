@@ -1,7 +1,6 @@
 package belt.http.relay;
 
 import belt.http.server.Permission;
-
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -8,7 +8,6 @@ import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
 import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.SearchPath;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

@@ -6,15 +6,13 @@ import belt.playbooks.jinja.Scope;
 import belt.playbooks.module.ModulePlan;
 import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Modules that only talk, decide or wait, and never change a node.
 public final class ControlModules {

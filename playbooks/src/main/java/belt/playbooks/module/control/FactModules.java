@@ -8,14 +8,12 @@ import belt.playbooks.module.ModulePlan;
 import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
 import belt.playbooks.task.Wildcard;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Modules that read facts of a node: `setup`, `getent`, `service_facts`, `package_facts`.
 public final class FactModules {

@@ -6,9 +6,6 @@ import belt.playbooks.task.Arguments;
 import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.SearchPath;
 import belt.playbooks.task.VariablesFile;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The module `include_vars`: variables from a file on the operator's machine, or from all files of a folder.
 public record IncludeVars(Arguments args, SearchPath searched) {

@@ -11,7 +11,6 @@ import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
 import belt.provision.step.Condition;
 import belt.provision.step.Step;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,6 @@ package belt.playbooks.module.file;
 import static belt.core.ShellWords.quote;
 
 import belt.playbooks.task.Arguments;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,6 @@ import belt.playbooks.module.ModulePlan;
 import belt.playbooks.module.NodePath;
 import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
-
 import java.util.Optional;
 import java.util.regex.PatternSyntaxException;
 

@@ -9,7 +9,6 @@ import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
 import belt.playbooks.task.SearchPath;
 import belt.playbooks.task.Task;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -14,7 +14,6 @@ import belt.playbooks.task.TaskEvent.Outcome;
 import belt.playbooks.task.TaskResult;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
-
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -15,7 +15,6 @@ import belt.playbooks.task.FileMode;
 import belt.playbooks.task.SearchPath;
 import belt.playbooks.yaml.Vault;
 import belt.provision.step.Step;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,9 @@
 package belt.playbooks.module.file;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// What `stat` on a node printed.
 ///

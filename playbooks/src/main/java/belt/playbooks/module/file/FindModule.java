@@ -8,9 +8,6 @@ import belt.playbooks.module.ModulePlan;
 import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
 import belt.playbooks.task.Wildcard;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The module `find`: the node lists what is there, and it is chosen here, by Python's rules for names.
 public record FindModule(Arguments args) {

@@ -6,7 +6,6 @@ import belt.playbooks.module.NodePath;
 import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
 import belt.provision.step.Step;
-
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;

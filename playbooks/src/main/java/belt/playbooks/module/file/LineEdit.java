@@ -1,7 +1,6 @@
 package belt.playbooks.module.file;
 
 import belt.playbooks.jinja.PythonRegex;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -10,13 +10,11 @@ import belt.playbooks.task.Arguments;
 import belt.playbooks.task.TaskEvent;
 import belt.playbooks.task.TaskResult;
 import belt.provision.ssh.ExecResult;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The module `uri`: a request from the node, with its curl.
 public final class UriModule {

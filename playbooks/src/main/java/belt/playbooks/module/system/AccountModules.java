@@ -7,7 +7,6 @@ import belt.playbooks.module.ModulePlan;
 import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
 import belt.provision.step.Step;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

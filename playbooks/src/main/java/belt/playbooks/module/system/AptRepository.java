@@ -8,7 +8,6 @@ import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
 import belt.provision.step.Step;
 import belt.provision.system.PackageManager;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

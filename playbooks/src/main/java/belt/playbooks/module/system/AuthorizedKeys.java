@@ -7,9 +7,6 @@ import belt.playbooks.module.NodePath;
 import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
 import belt.provision.step.Step;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// The module `authorized_key`: which keys may log in to an account.
 public final class AuthorizedKeys {

@@ -8,9 +8,6 @@ import belt.playbooks.module.NodeProbe;
 import belt.playbooks.module.TextDiff;
 import belt.playbooks.task.Arguments;
 import belt.provision.step.Step;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// The module `cron`: a job below a comment with its name, in the form that Ansible writes and finds again.
 public final class CronModule {

@@ -7,14 +7,12 @@ import belt.playbooks.module.NodePath;
 import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
 import belt.provision.step.Step;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The module `mount`: an entry of fstab, and whether it is mounted.
 public final class MountModule {

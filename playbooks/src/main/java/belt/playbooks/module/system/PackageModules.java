@@ -11,7 +11,6 @@ import belt.provision.step.Step;
 import belt.provision.system.PackageManager;
 import belt.provision.system.PackageManager.Also;
 import belt.provision.system.PackageManager.Recommended;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -9,7 +9,6 @@ import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
 import belt.playbooks.task.Inherited;
 import belt.provision.step.Step;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

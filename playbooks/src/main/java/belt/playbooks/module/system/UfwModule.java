@@ -4,7 +4,6 @@ import static belt.core.ShellWords.quote;
 
 import belt.playbooks.module.ModulePlan;
 import belt.playbooks.task.Arguments;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,9 @@ package belt.playbooks.module.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 
 class LineEditTest {
     private static final String TEXT = "a=1\n#b\na=2\nend\n";

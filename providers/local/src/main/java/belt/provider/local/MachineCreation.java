@@ -6,7 +6,6 @@ import belt.linux.BootId;
 import belt.linux.FileLock;
 import belt.provider.Machine;
 import belt.provider.MachineState;
-
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;

@@ -9,7 +9,6 @@ import belt.linux.NetNamespace;
 import belt.linux.ProcessId;
 import belt.linux.ProcessNamespaces;
 import belt.linux.ProcessStat;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
