@@ -138,6 +138,8 @@ class ArchitectureTest extends ArchitectureContract {
                     "node",
                     "networkFacts",
                     "probePaths",
+                    "probeWays",
+                    "watchDrops",
                     "serviceForwarding",
                     "unitLog",
                     "cluster",

@@ -15,7 +15,7 @@ public record PathMatrix(Diagnosis diagnosis) {
 
     private record Pair(String from, String to) {}
 
-    /// A line for each sender, a column for each receiver: `.` for all packets, `!` for small ones only, `e` for all but
+    /// A line for each sender, a column for each receiver: `.` for all packets, `%` for a share, `!` for small ones only, `e` for all but
     /// encrypted ones, `X` for none.
     public List<String> lines() {
         List<String> nodes = shown();
@@ -66,6 +66,7 @@ public record PathMatrix(Diagnosis diagnosis) {
         return switch (state) {
             case null -> " ";
             case OPEN -> ".";
+            case LOSSY -> "%";
             case SMALL_ONLY -> "!";
             case UNENCRYPTED_ONLY -> "e";
             case CLOSED -> "X";

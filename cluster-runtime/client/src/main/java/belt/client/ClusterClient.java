@@ -192,6 +192,28 @@ public final class ClusterClient implements AutoCloseable {
         return PathReport.of(object(get("/belt/v1/diagnosis/probe" + probe.query())));
     }
 
+    /// Has the node send packets along the ways of users and tasks. Takes the window's time.
+    ///
+    /// @param peer the address of a node whose published ports it tries; empty for none
+    /// @param neighbours addresses of which it asks who has them
+    public WayReport probeWays(Duration window, String peer, List<String> neighbours) {
+        var query =
+                new StringBuilder(
+                        "?seconds="
+                                + window.toSeconds()
+                                + (peer.isEmpty() ? "" : "&peer=" + word(peer)));
+        neighbours.forEach(each -> query.append("&neighbour=").append(word(each)));
+        return WayReport.of(object(get("/belt/v1/diagnosis/ways" + query)));
+    }
+
+    /// What the node's packet filter says about the probes that it drops within a time.
+    ///
+    /// @param port the UDP port of the networks' packets
+    public String watchDrops(Duration time, int port) {
+        return object(get("/belt/v1/diagnosis/drops?seconds=" + time.toSeconds() + "&port=" + port))
+                .text("Output");
+    }
+
     /// How the node forwards connections to a service.
     ///
     /// @param service its id

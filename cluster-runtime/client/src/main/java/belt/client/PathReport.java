@@ -22,13 +22,17 @@ public record PathReport(
     /// @param echo whether it answered a ping through the tunnel
     /// @param stream whether it accepted a TCP connection
     /// @param encrypted whether it answered a ping by WireGuard; null if the two are on no encrypted network
+    /// @param sent how many small packets it sent through the tunnel while the node listened; 0 if unknown
+    /// @param arrived how many of them
     public record Heard(
             int number,
             boolean datagram,
             int frame,
             boolean echo,
             boolean stream,
-            @Nullable Boolean encrypted) {}
+            @Nullable Boolean encrypted,
+            long sent,
+            long arrived) {}
 
     /// @param address with the cluster port
     /// @param reached whether it accepted a connection
@@ -57,7 +61,9 @@ public record PathReport(
                                         Math.toIntExact(each.number("Frame")),
                                         each.flag("Echo"),
                                         each.flag("Stream"),
-                                        each.has("Encrypted") ? each.flag("Encrypted") : null))
+                                        each.has("Encrypted") ? each.flag("Encrypted") : null,
+                                        each.number("Sent"),
+                                        each.number("Arrived")))
                         .toList(),
                 report.objects("Managers").stream()
                         .map(each ->

@@ -74,7 +74,7 @@ abstract class DoctorChecks {
                     new Fault(
                             "FORWARD policy",
                             "forward-dropped",
-                            "iptables -P FORWARD DROP; iptables -F FORWARD",
+                            "iptables -P FORWARD DROP; iptables -S FORWARD | grep belt0 | sed s/^-A/-D/ | xargs -L1 iptables",
                             ""),
                     new Fault(
                             "flushed tables",

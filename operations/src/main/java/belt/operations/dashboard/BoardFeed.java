@@ -211,7 +211,7 @@ public final class BoardFeed implements AutoCloseable {
             List<Machine> machines = examined();
             if (machines.size() > 1) {
                 try {
-                    Diagnosis now = new Examination(clusterContext, apis).run(machines);
+                    Diagnosis now = Examination.ofPaths(clusterContext, apis).run(machines);
                     change(() -> diagnosis = now);
                 } catch (BeltException.Unreachable _) {
                     change(() -> diagnosis = null); // what was found before may be over

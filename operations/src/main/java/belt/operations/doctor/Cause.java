@@ -5,6 +5,14 @@ import belt.core.ProblemCode;
 /// Why containers on different nodes cannot reach each other, in the order in which causes are looked for: one that
 /// stands further up explains what it makes fail further down.
 public enum Cause implements ProblemCode {
+    ADDRESS_CONFLICT(
+            "address-conflict",
+            "another machine has the node's address",
+            "belt help doctor.address-conflict"),
+    API_PORT_CLOSED(
+            "api-port-closed",
+            "beltd runs, but a firewall closes the port of its API",
+            Cause.FIREWALL),
     NODE_SILENT("node-silent", "the node's API does not answer", "belt logs --unit beltd NODE"),
     NODE_LOCKED(
             "node-locked",
@@ -28,11 +36,11 @@ public enum Cause implements ProblemCode {
     ADDRESS_MISSING(
             "address-missing",
             "the node does not have the address that it advertises",
-            "belt machine provision NODE"),
+            "belt repair NODE"),
     WRONG_INTERFACE(
             "wrong-interface",
             "the node advertises an address that the others do not reach",
-            "belt machine provision NODE"),
+            "belt repair NODE"),
     UNREACHABLE("unreachable", "no packets arrive", Cause.FIREWALL),
     SITE_UNREACHABLE(
             "site-unreachable", "no packets pass the tunnel between two sites", Cause.FIREWALL),
@@ -56,6 +64,7 @@ public enum Cause implements ProblemCode {
             "encrypted-port-closed",
             "the UDP port of encrypted networks is closed",
             Cause.FIREWALL),
+    PACKETS_LOST("packets-lost", "a share of the packets is lost", "belt ssh NODE ip -s link"),
     LARGE_PACKETS_LOST(
             "large-packets-lost",
             "large packets are lost",
@@ -67,8 +76,12 @@ public enum Cause implements ProblemCode {
     FORWARD_DROPPED("forward-dropped", "the node forwards no packets", Cause.REPAIR),
     FORWARD_BLOCKED(
             "forward-blocked",
-            "a rule of the node drops all forwarded packets",
+            "a rule of the node drops forwarded packets",
             "belt ssh NODE sudo iptables -S FORWARD"),
+    ENGINE_RULES_MISSING(
+            "engine-rules-missing",
+            "the engine's rules are gone, so containers have no way out",
+            "belt restart NODE"),
     ENTRY_CHANGED("entry-changed", "forwarding entries were changed", Cause.REPAIR),
     KERNEL_REFUSES(
             "kernel-refuses",
@@ -78,6 +91,13 @@ public enum Cause implements ProblemCode {
             "subnet-overlap",
             "a network's addresses are in use outside of the cluster",
             "belt docker network create --driver overlay --subnet RANGE NAME"),
+    PUBLISHED_PORT_CLOSED("published-port-closed", "a published port is closed", Cause.FIREWALL),
+    NO_WAY_OUT("no-way-out", "containers do not reach what their node reaches", Cause.OWN_FIREWALL),
+    VIRTUAL_ADDRESS_SILENT(
+            "virtual-address-silent",
+            "tasks do not reach the services of their network",
+            "belt net explain SERVICE --from NODE"),
+    NAMES_FAIL("names-fail", "tasks cannot resolve names", "belt logs --unit beltd NODE"),
     CLOCK_OFF("clock-off", "the clock is wrong", "belt ssh NODE sudo timedatectl set-ntp true"),
     DISK_FULL("disk-full", "the disk is full", "belt ssh NODE df -h"),
     ENGINE_SILENT("engine-silent", "the container engine does not answer", "belt restart NODE"),
@@ -158,6 +178,15 @@ public enum Cause implements ProblemCode {
     /// Whether a node that answers loses packets by it.
     boolean losesPackets() {
         return breaksPaths() && compareTo(NO_NETWORKS) > 0;
+    }
+
+    /// Whether connections to tasks may fail by it, also those that begin on another node.
+    boolean disturbsWays() {
+        return breaksPaths()
+                || repairable()
+                || this == KERNEL_REFUSES
+                || this == ENGINE_SILENT
+                || this == INCONCLUSIVE;
     }
 
     /// Whether nodes can mend it themselves, without a risk.

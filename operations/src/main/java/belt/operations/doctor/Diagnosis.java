@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,23 +14,39 @@ import java.util.stream.Collectors;
 /// @param nodes the examined nodes, by name
 /// @param paths between them, each direction by itself
 /// @param findings one for each cause, the first to mend first; empty if all is well
-public record Diagnosis(List<String> nodes, List<Path> paths, List<Finding> findings) {
+/// @param unknown what could not be judged, a line each
+/// @param deadPorts those that the findings are about
+public record Diagnosis(
+        List<String> nodes,
+        List<Path> paths,
+        List<Finding> findings,
+        List<String> unknown,
+        List<DeadPort> deadPorts) {
     public Diagnosis {
         nodes = List.copyOf(nodes);
         paths = List.copyOf(paths);
         findings = List.copyOf(findings);
+        unknown = List.copyOf(unknown);
+        deadPorts = List.copyOf(deadPorts);
     }
 
     /// Concludes from what nodes said. A pure function.
     ///
     /// @param unexamined findings about nodes that could not be examined
+    /// @param silent the names of the machines that did not answer, by their addresses
+    /// @param unknown what could not be tried
     /// @param firewall whether the cluster's provider has a firewall
     static Diagnosis of(
             List<ExaminedNode> nodes,
             Collection<Finding> unexamined,
+            Map<String, String> silent,
+            List<String> unknown,
             ManagerCauses managers,
             boolean firewall) {
-        var all = new ArrayList<>(unexamined);
+        var all = new ArrayList<>(new AddressConflicts(nodes, silent).findings());
+        Set<String> inConflict =
+                all.stream().flatMap(each -> each.nodes().stream()).collect(Collectors.toSet());
+        unexamined.stream().filter(each -> !inConflict.containsAll(each.nodes())).forEach(all::add);
         var nodeCauses = new NodeCauses(nodes);
         Set<String> slow =
                 unexamined.stream()
@@ -42,18 +59,40 @@ public record Diagnosis(List<String> nodes, List<Path> paths, List<Finding> find
         for (ExaminedNode node : nodes) {
             Optional<Finding> blocking =
                     nodeCauses.blocking(node).or(() -> pathCauses.wrongInterface(node));
-            if (blocking.isPresent()) {
+            if (inConflict.contains(node.name())) {
+                blocked.add(node.number());
+            } else if (blocking.isPresent()) {
                 all.add(blocking.get());
                 blocked.add(node.number());
             }
             all.addAll(nodeCauses.others(node, blocking.isPresent()));
         }
         all.addAll(pathCauses.findings(blocked));
+        // tasks of a node that is in trouble get no packets, wherever these start
+        boolean disturbed = all.stream().anyMatch(each -> each.cause().disturbsWays());
+        var doubts = new ArrayList<>(unknown);
+        var deadPorts = new ArrayList<DeadPort>();
+        for (ExaminedNode node : nodes) {
+            if (!blocked.contains(node.number()) && !slow.contains(node.name())) {
+                WayCauses.Verdict verdict = new WayCauses(node, nodes, disturbed).verdict();
+                // belt's own rules come back first
+                boolean repairable =
+                        all.stream()
+                                .anyMatch(each ->
+                                        each.cause().repairable()
+                                                && each.nodes().contains(node.name()));
+                all.addAll(repairable ? List.of() : verdict.findings());
+                doubts.addAll(verdict.unknown());
+                deadPorts.addAll(verdict.deadPorts());
+            }
+        }
         managers.finding(all).ifPresent(all::add);
         return new Diagnosis(
                 nodes.stream().map(ExaminedNode::name).toList(),
                 pathCauses.paths(),
-                Finding.merge(all, firewall));
+                Finding.merge(all, firewall),
+                doubts,
+                deadPorts);
     }
 
     public boolean healthy() {

@@ -3,77 +3,64 @@ package belt.operations.doctor;
 import belt.client.ClusterClient;
 import belt.client.NetworkFacts;
 import belt.client.NodeInfo;
-import belt.client.PathProbe;
-import belt.client.PathReport;
-import belt.client.PathReport.Heard;
-import belt.client.PathReport.Manager;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.Words;
+import belt.net.Cidr;
 import belt.operations.api.Apis;
 import belt.operations.api.SwarmProblem;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.TranslatedServers;
+import belt.operations.doctor.Probes.Depth;
 import belt.operations.ssh.ClusterSsh;
 import belt.provider.Capability;
 import belt.provider.Machine;
 import belt.provider.MachineState;
-import belt.provision.ssh.SshClient;
-import belt.provision.ssh.connect.SshProblem;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Asks nodes what they know, and lets them all probe each other at the same time.
 public final class Examination {
-    /// How long nodes send and listen. Healthy ones begin within a fraction of a second.
-    private static final Duration WINDOW = Duration.ofSeconds(3);
-
-    private static final Duration BRIEF_WINDOW = Duration.ofSeconds(1);
-
-    /// Of more nodes without a running beltd, only so many are asked over SSH.
-    private static final int MAX_LOGINS = 16;
+    /// Of more silent machines, nodes ask only about some addresses.
+    private static final int MAX_SILENT = 16;
 
     private final ClusterContext clusterContext;
     private final Apis apis;
-    private final Duration window;
+    private final Depth depth;
     private final boolean quiet;
-    private final Random random = new Random();
 
+    /// One that also tries the ways of users and tasks, and looks for the rules that drop packets.
     public Examination(ClusterContext clusterContext, Apis apis) {
-        this(clusterContext, apis, WINDOW, false);
+        this(clusterContext, apis, Depth.WAYS, false);
     }
 
-    private Examination(ClusterContext clusterContext, Apis apis, Duration window, boolean quiet) {
-        this.quiet = quiet;
+    private Examination(ClusterContext clusterContext, Apis apis, Depth depth, boolean quiet) {
         this.clusterContext = clusterContext;
         this.apis = apis;
-        this.window = window;
+        this.depth = depth;
+        this.quiet = quiet;
     }
 
-    /// One that takes a second, or two if not all probes arrive, and says nothing.
+    /// One of the paths between nodes that takes a second, or two if not all probes arrive, and says nothing.
     static Examination brief(ClusterContext clusterContext, Apis apis) {
-        return new Examination(clusterContext, apis, BRIEF_WINDOW, true);
+        return new Examination(clusterContext, apis, Depth.BRIEF, true);
     }
 
-    /// One of the usual length that says nothing.
-    static Examination quiet(ClusterContext clusterContext, Apis apis) {
-        return new Examination(clusterContext, apis, WINDOW, true);
+    /// One of the usual length that says nothing, and sends nothing to tasks.
+    public static Examination ofPaths(ClusterContext clusterContext, Apis apis) {
+        return new Examination(clusterContext, apis, Depth.PATHS, true);
     }
 
     private void say(String text) {
@@ -81,19 +68,6 @@ public final class Examination {
             clusterContext.invocation().out().detail(text);
         } else {
             clusterContext.invocation().out().say(text);
-        }
-    }
-
-    /// A node that answered.
-    private record Known(
-            int number,
-            Machine machine,
-            NodeInfo info,
-            NetworkFacts facts,
-            Duration ahead,
-            Duration uncertainty) {
-        Known numbered(int place) {
-            return new Known(place, machine, info, facts, ahead, uncertainty);
         }
     }
 
@@ -110,32 +84,18 @@ public final class Examination {
         }
         List<Known> managers = known.stream().filter(each -> each.info().manager()).toList();
         List<Known> leaderless = managers.stream().filter(this::isLeaderless).toList();
-        ProbePeers pairs = ProbePeers.of(known.size(), random);
-        int mtu = known.stream().mapToInt(each -> each.facts().mtu()).max().orElse(0);
-        if (known.stream()
-                .anyMatch(each ->
-                        pairs.peersOf(each.number()).stream()
-                                .anyMatch(peer ->
-                                        !each.facts().hasWayTo(known.get(peer - 1).facts())))) {
-            say(
-                    "nodes of different sites that share no network have no tunnel, and are not probed");
-        }
-        Map<Integer, PathReport> reports = probeUntilSure(known, pairs, mtu, unexamined);
-        var nodes = new ArrayList<ExaminedNode>();
-        for (Known each : known) {
-            PathReport report = reports.get(each.number());
-            if (report != null) {
-                String name = each.machine().name();
-                nodes.add(
-                        new ExaminedNode(
-                                each.number(),
-                                name,
-                                each.facts(),
-                                each.ahead(),
-                                each.uncertainty(),
-                                report));
-            }
-        }
+        Map<String, String> silent = addressesOfSilent(machines, unexamined);
+        var translated = new TranslatedServers(clusterContext.cluster());
+        Predicate<Machine> direct =
+                each -> ClusterSsh.target(each).jump() == null && translated.find(each).isEmpty();
+        Probes.Result probed =
+                new Probes(
+                                apis,
+                                known,
+                                new Probes.Options(
+                                        depth, List.copyOf(silent.keySet()), direct, this::say))
+                        .run();
+        unexamined.addAll(probed.failures());
         if (leaderless.isEmpty() && !managers.isEmpty()) {
             unexamined.addAll(goneManagers(managers, machines, unexamined));
         }
@@ -152,7 +112,29 @@ public final class Examination {
                                 .mapToInt(each -> each.info().managers().size())
                                 .max()
                                 .orElse(0));
-        return Diagnosis.of(nodes, unexamined, managerCauses, firewall);
+        return Diagnosis.of(
+                probed.nodes(), unexamined, silent, probed.unknown(), managerCauses, firewall);
+    }
+
+    /// Another machine may answer in their place.
+    private static Map<String, String> addressesOfSilent(
+            List<Machine> machines, List<Finding> unexamined) {
+        Set<String> silent =
+                unexamined.stream()
+                        .filter(each -> each.cause() == Cause.NODE_SILENT)
+                        .flatMap(each -> each.nodes().stream())
+                        .collect(Collectors.toSet());
+        var names = new TreeMap<String, String>();
+        machines.stream()
+                .filter(each ->
+                        silent.contains(each.name()) && each.state() != MachineState.STOPPED)
+                .limit(MAX_SILENT)
+                .forEach(machine ->
+                        machine.addresses().stream()
+                                .filter(each -> Cidr.find(each).isPresent())
+                                .limit(3)
+                                .forEach(each -> names.put(each, machine.name())));
+        return names;
     }
 
     private List<Finding> goneManagers(
@@ -210,22 +192,11 @@ public final class Examination {
         var members = new ArrayList<Known>();
         int parallel = clusterContext.invocation().limits().parallel();
         List<Outcome<Known>> outcomes = new Fanout(parallel).run(jobs);
-        Map<String, List<Finding>> full = fullDisksOfEnded(machines, outcomes);
-        Map<String, Machine> byName =
-                machines.stream()
-                        .collect(
-                                Collectors.toMap(
-                                        Machine::name, Function.identity(), (first, _) -> first));
-        for (Outcome<Known> outcome : outcomes) {
-            switch (outcome) {
-                case Outcome.Failed<Known>(var node, var problem) ->
-                        unexamined.addAll(
-                                full.getOrDefault(
-                                        node,
-                                        List.of(
-                                                silent(
-                                                        Objects.requireNonNull(byName.get(node)),
-                                                        problem))));
+        var problems = new LinkedHashMap<Machine, BeltException>();
+        for (int i = 0; i < outcomes.size(); i++) {
+            switch (outcomes.get(i)) {
+                case Outcome.Failed<Known>(_, var problem) ->
+                        problems.put(machines.get(i), problem);
                 case Outcome.Done<Known>(var node, var known) -> {
                     String state = known.info().state();
                     List<Finding> disks = NodeCauses.fullDisks(node, known.facts().disks());
@@ -252,6 +223,7 @@ public final class Examination {
                 }
             }
         }
+        unexamined.addAll(new SilentNodes(clusterContext).explain(problems));
         if (members.isEmpty()
                 && unexamined.stream().allMatch(each -> each.cause() == Cause.NODE_SILENT)) {
             for (Outcome<Known> outcome : outcomes) {
@@ -266,43 +238,6 @@ public final class Examination {
             }
         }
         return members;
-    }
-
-    /// By node, for those without a running beltd whose disk is full.
-    private Map<String, List<Finding>> fullDisksOfEnded(
-            List<Machine> machines, List<Outcome<Known>> outcomes) throws InterruptedException {
-        var ended = new ArrayList<Machine>();
-        for (int i = 0; i < outcomes.size() && ended.size() < MAX_LOGINS; i++) {
-            if (outcomes.get(i) instanceof Outcome.Failed<Known>(_, var problem)
-                    && DiskProbe.isWorthTrying(problem)) {
-                ended.add(machines.get(i));
-            }
-        }
-        if (ended.isEmpty()) {
-            return Map.of();
-        }
-        SshClient ssh =
-                new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
-                        .clientForKnown(ended);
-        List<Fanout.Job<List<Finding>>> jobs =
-                ended.stream()
-                        .map(each ->
-                                new Fanout.Job<List<Finding>>(
-                                        each.name(),
-                                        () ->
-                                                NodeCauses.fullDisks(
-                                                        each.name(),
-                                                        DiskProbe.read(
-                                                                ssh, ClusterSsh.target(each)))))
-                        .toList();
-        var full = new HashMap<String, List<Finding>>();
-        for (Outcome<List<Finding>> outcome : new Fanout(jobs.size()).run(jobs)) {
-            if (outcome instanceof Outcome.Done<List<Finding>>(var node, var found)
-                    && !found.isEmpty()) {
-                full.put(node, found);
-            }
-        }
-        return full;
     }
 
     private BeltException nobody(List<Finding> silent) {
@@ -326,158 +261,5 @@ public final class Examination {
         Duration half = Duration.between(asked, clock.instant()).dividedBy(2);
         return new Known(
                 0, machine, info, facts, Duration.between(asked.plus(half), facts.time()), half);
-    }
-
-    /// The cluster's records may know why a machine does not answer.
-    private Finding silent(Machine machine, BeltException problem) {
-        String node = machine.name();
-        if (machine.state() == MachineState.STOPPED) {
-            return new Finding(
-                    Cause.NODE_SILENT,
-                    List.of(node),
-                    List.of(node + " is stopped"),
-                    "belt start NODE");
-        }
-        if (problem.code() instanceof SshProblem) { // its socket was tried
-            return new Finding(
-                    Cause.NODE_SILENT,
-                    List.of(node),
-                    List.of(String.valueOf(problem.getMessage())),
-                    "belt machine provision NODE");
-        }
-        var certificate = clusterContext.cluster().serverCertificate(node);
-        if (problem instanceof BeltException.Unreachable
-                && Files.isDirectory(certificate.resolveSibling("."))
-                && !Files.exists(certificate)) {
-            String why =
-                    node
-                            + " has no certificate for its API: it joined by itself, or is no node yet";
-            return new Finding(
-                    Cause.NODE_SILENT, List.of(node), List.of(why), "belt machine provision NODE");
-        }
-        return silent(node, problem);
-    }
-
-    private static Finding silent(String node, BeltException problem) {
-        Cause cause =
-                switch (problem) {
-                    case BeltException.NotFound _ -> Cause.NODE_OUTDATED; // it lacks the route
-                    case BeltException.OperationFailed _ -> Cause.NO_NETWORKS;
-                    default -> Cause.NODE_SILENT;
-                };
-        return Finding.of(cause, List.of(node), node + ": " + problem.getMessage());
-    }
-
-    /// Repeats a probe of which something is missing, for longer if nodes were too slow for it.
-    private Map<Integer, PathReport> probeUntilSure(
-            List<Known> known, ProbePeers pairs, int mtu, List<Finding> unexamined)
-            throws InterruptedException {
-        ProbeRound round = probe(known, pairs, mtu, window, unexamined);
-        var reports = new LinkedHashMap<>(round.reports());
-        boolean brief = window.equals(BRIEF_WINDOW); // it only raises a suspicion
-        for (int done = 1;
-                reports.values().stream().anyMatch(each -> isIncomplete(each, mtu));
-                done++) {
-            clusterContext.invocation().out().detail("not all probes arrived: " + reports);
-            Duration next = brief ? window : round.nextWindow();
-            if (!next.equals(round.window())) {
-                say("nodes are slow: probing again for " + next.toSeconds() + " s");
-            } else if (done > 1) {
-                unexamined.addAll(brief ? List.of() : round.doubts());
-                break;
-            }
-            round = probe(known, pairs, mtu, next, new ArrayList<>());
-            round.reports()
-                    .forEach((number, later) ->
-                            reports.computeIfPresent(number, (_, first) -> merge(first, later)));
-        }
-        return reports;
-    }
-
-    private ProbeRound probe(
-            List<Known> known, ProbePeers pairs, int mtu, Duration length, List<Finding> unexamined)
-            throws InterruptedException {
-        long endNanos = System.nanoTime() + length.toNanos();
-        var lags = new ConcurrentHashMap<String, Duration>();
-        int run = random.nextInt(Integer.MAX_VALUE);
-        var jobs = new ArrayList<Fanout.Job<PathReport>>();
-        for (Known each : known) {
-            Map<Integer, String> peers =
-                    pairs.peersOf(each.number()).stream()
-                            .filter(peer -> each.facts().hasWayTo(known.get(peer - 1).facts()))
-                            .collect(
-                                    Collectors.toMap(
-                                            Function.identity(),
-                                            peer -> known.get(peer - 1).facts().dataPath()));
-            int port = each.facts().port();
-            var probe = new PathProbe(run, each.number(), port, mtu, length, peers);
-            jobs.add(
-                    new Fanout.Job<>(
-                            each.machine().name(),
-                            () -> {
-                                PathReport report = apis.of(each.machine()).probePaths(probe);
-                                lags.put(
-                                        each.machine().name(),
-                                        Duration.ofNanos(System.nanoTime() - endNanos));
-                                return report;
-                            }));
-        }
-        var reports = new LinkedHashMap<Integer, PathReport>();
-        // all at once, whatever --parallel says: each hears only what the others send meanwhile
-        List<Outcome<PathReport>> outcomes = new Fanout(jobs.size()).run(jobs);
-        for (int i = 0; i < outcomes.size(); i++) {
-            switch (outcomes.get(i)) {
-                case Outcome.Done<PathReport>(_, var report) ->
-                        reports.put(known.get(i).number(), report);
-                case Outcome.Failed<PathReport>(var node, var problem) -> {
-                    if (problem instanceof BeltException.Conflict) {
-                        throw problem; // another examination is running
-                    }
-                    unexamined.add(silent(node, problem));
-                }
-            }
-        }
-        return new ProbeRound(length, reports, lags);
-    }
-
-    private static boolean isIncomplete(PathReport report, int mtu) {
-        return report.peers().stream()
-                        .anyMatch(each -> !each.datagram() || each.frame() < mtu || !each.stream())
-                || report.peers().stream().anyMatch(each -> Boolean.FALSE.equals(each.encrypted()))
-                || report.managers().stream().anyMatch(each -> !each.reached());
-    }
-
-    /// What arrived at least once.
-    static PathReport merge(PathReport first, PathReport second) {
-        var peers = new LinkedHashMap<Integer, Heard>();
-        Stream.concat(first.peers().stream(), second.peers().stream())
-                .forEach(each ->
-                        peers.merge(
-                                each.number(),
-                                each,
-                                (one, other) ->
-                                        new Heard(
-                                                one.number(),
-                                                one.datagram() || other.datagram(),
-                                                Math.max(one.frame(), other.frame()),
-                                                one.echo() || other.echo(),
-                                                one.stream() || other.stream(),
-                                                Boolean.TRUE.equals(one.encrypted())
-                                                        ? one.encrypted()
-                                                        : other.encrypted())));
-        List<Manager> managers =
-                first.managers().stream()
-                        .map(each ->
-                                new Manager(
-                                        each.nodeId(),
-                                        each.address(),
-                                        each.reached() || second.reaches(each.nodeId())))
-                        .toList();
-        return new PathReport(
-                second.tunnel(),
-                second.error(),
-                first.hearsDatagrams() && second.hearsDatagrams(),
-                List.copyOf(peers.values()),
-                managers);
     }
 }

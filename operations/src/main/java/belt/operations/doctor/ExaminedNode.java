@@ -15,13 +15,15 @@ import java.util.Optional;
 /// @param ahead by how much its clock is ahead of the operator's
 /// @param uncertainty of that, in both directions: half of the time that its answer took
 /// @param paths what it heard from the others and reached
+/// @param ways what became of packets like those of users and tasks
 public record ExaminedNode(
         int number,
         String name,
         NetworkFacts facts,
         Duration ahead,
         Duration uncertainty,
-        PathReport paths) {
+        PathReport paths,
+        Ways ways) {
     /// The interface that has the advertised address.
     Optional<Address> advertised() {
         return facts.addresses().stream()
@@ -31,6 +33,8 @@ public record ExaminedNode(
 
     /// Whether an interface's range contains another node's advertised address.
     static boolean isNear(Address address, ExaminedNode other) {
-        return Cidr.parse(address.address()).contains(Cidr.parse(other.facts.dataPath()));
+        return Cidr.find(other.facts.dataPath())
+                .filter(Cidr.parse(address.address())::contains)
+                .isPresent();
     }
 }

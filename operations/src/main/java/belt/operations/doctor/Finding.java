@@ -1,6 +1,6 @@
 package belt.operations.doctor;
 
-import java.util.ArrayList;
+import belt.core.ShellWords;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
@@ -13,10 +13,35 @@ import java.util.stream.Stream;
 /// @param nodes where, by name
 /// @param evidence what was seen there, a line each
 /// @param command to try next
-public record Finding(Cause cause, List<String> nodes, List<String> evidence, String command) {
+/// @param mends whether that was made for what was seen, and is not what usually helps
+public record Finding(
+        Cause cause, List<String> nodes, List<String> evidence, String command, boolean mends) {
     public Finding {
         nodes = List.copyOf(nodes);
         evidence = List.copyOf(evidence);
+    }
+
+    Finding(Cause cause, List<String> nodes, List<String> evidence, String command) {
+        this(cause, nodes, evidence, command, false);
+    }
+
+    /// @param commands for root on the node
+    static Finding mended(Cause cause, String node, List<String> evidence, List<String> commands) {
+        String script =
+                commands.stream().map(each -> "sudo " + each).collect(Collectors.joining(" && "));
+        return commands.isEmpty()
+                ? new Finding(cause, List.of(node), evidence, Cause.OWN_FIREWALL)
+                : new Finding(
+                        cause,
+                        List.of(node),
+                        evidence,
+                        "belt ssh "
+                                + node
+                                + " "
+                                + (script.matches("[\\w ./,]+")
+                                        ? script
+                                        : "-- " + ShellWords.quote(script)),
+                        true);
     }
 
     static Finding of(Cause cause, List<String> nodes, String evidence) {
@@ -35,13 +60,24 @@ public record Finding(Cause cause, List<String> nodes, List<String> evidence, St
     }
 
     private Finding with(Finding other) {
-        var lines = new ArrayList<>(evidence);
-        lines.addAll(other.evidence);
+        List<String> lines =
+                Stream.concat(evidence.stream(), other.evidence.stream()).distinct().toList();
         List<String> both = Stream.concat(nodes.stream(), other.nodes.stream()).distinct().toList();
-        return new Finding(cause, both, lines, command);
+        if (mends && other.mends && !command.contains(other.command)) {
+            return new Finding(cause, both, lines, command + "; " + other.command, true);
+        }
+        return new Finding(
+                cause,
+                both,
+                lines,
+                other.mends && !mends ? other.command : command,
+                mends || other.mends);
     }
 
     private Finding named(boolean firewall) {
+        if (mends) {
+            return this;
+        }
         boolean own = command.equals(Cause.FIREWALL) && !firewall;
         String template = own ? Cause.OWN_FIREWALL : command;
         if (cause == Cause.NODE_LOCKED) { // a majority is needed

@@ -68,7 +68,7 @@ public final class JoinCheck {
         try {
             suspect = findLoss(Examination.brief(clusterContext, apis), machines).isPresent();
             if (suspect) {
-                findLoss(Examination.quiet(clusterContext, apis), machines).ifPresent(found::set);
+                findLoss(Examination.ofPaths(clusterContext, apis), machines).ifPresent(found::set);
             }
         } catch (BeltException e) {
             clusterContext.invocation().out().detail("paths not probed: " + e.getMessage());

@@ -52,7 +52,27 @@ record PacketWay(
         if (here == null) {
             return List.of(new Hop(from, "was not examined", about(Cause.NODE_SILENT, from)));
         }
-        return question.port().isEmpty() ? fromContainer(here) : fromClient(here);
+        if (question.port().isEmpty()) {
+            return fromContainer(here);
+        }
+        List<Hop> hops = fromClient(here);
+        return hops.stream().anyMatch(Hop::broken)
+                ? hops
+                : Stream.concat(deadPort().stream(), hops.stream()).toList();
+    }
+
+    /// Real connections may fail although every step is as it should be.
+    private Optional<Hop> deadPort() {
+        return diagnosis.deadPorts().stream()
+                .filter(each ->
+                        each.node().equals(question.from()) && each.port().equals(question.port()))
+                .findFirst()
+                .flatMap(dead ->
+                        diagnosis.findings().stream()
+                                .filter(each -> each.cause() == dead.cause())
+                                .findFirst()
+                                .map(finding ->
+                                        new Hop("client → " + dead.node(), dead.seen(), finding)));
     }
 
     // ---- from outside ----

@@ -10,6 +10,7 @@ package belt.operations.doctor;
 /// @param stream whether the receiver accepts the sender's TCP connections
 /// @param encrypted false if the two are on an encrypted network, and WireGuard does not connect them
 /// @param wanted the size of the networks' largest packets
+/// @param loss of small packets in the tunnel
 public record Path(
         ExaminedNode from,
         ExaminedNode to,
@@ -18,10 +19,13 @@ public record Path(
         boolean echo,
         boolean stream,
         boolean encrypted,
-        int wanted) {
+        int wanted,
+        Loss loss) {
     /// Whether containers' packets arrive.
     public enum State {
         OPEN,
+        /// Only a share of them.
+        LOSSY,
         /// Only small ones.
         SMALL_ONLY,
         /// Not those of encrypted networks.
@@ -30,6 +34,9 @@ public record Path(
     }
 
     public State state() {
+        if (frame > 0 && loss.isCertain()) {
+            return State.LOSSY;
+        }
         if (frame < wanted || frame == 0) {
             return frame == 0 ? State.CLOSED : State.SMALL_ONLY;
         }

@@ -3,6 +3,9 @@ package belt.operations.doctor;
 import belt.client.NetworkFacts.Address;
 import belt.client.PathReport.Heard;
 import belt.client.PathReport.Manager;
+import belt.net.Cidr;
+import belt.net.probe.Purpose;
+import belt.operations.doctor.DropRule.Packet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,7 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What is wrong between nodes. Pure functions.
 ///
@@ -22,6 +27,8 @@ import java.util.stream.Collectors;
 record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
     /// As nodes call it among their differences.
     private static final String SITE_TUNNEL = "tunnel to other sites";
+
+    private static final int PROBE_PORT = 7946;
 
     /// What that tunnel adds to a packet.
     private static final int BETWEEN_SITES = 80;
@@ -64,7 +71,8 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
                 back.filter(Heard::echo).isPresent(),
                 back.filter(Heard::stream).isPresent(),
                 !Boolean.FALSE.equals(heard.encrypted()),
-                wanted);
+                wanted,
+                new Loss(heard.sent() - heard.arrived(), heard.sent()));
     }
 
     List<Path> paths() {
@@ -75,6 +83,11 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
     private boolean isOpen(ExaminedNode from, ExaminedNode to) {
         Path path = byWay.get(new Way(from.number(), to.number()));
         return path == null || path.arrives();
+    }
+
+    private boolean isLossy(ExaminedNode from, ExaminedNode to) {
+        Path path = byWay.get(new Way(from.number(), to.number()));
+        return path != null && path.loss().isCertain();
     }
 
     /// Why a node is not reached although nothing is closed: it advertises the address of an interface to which the
@@ -137,7 +150,7 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
                                     .filter(each -> !small.contains(each.to().name()))
                                     .toList()
                             : broken;
-            all.addAll(byNode(cause, unexplained));
+            all.addAll(blame(cause, unexplained));
         });
         all.addAll(managers(blocked));
         return all;
@@ -159,10 +172,19 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
             return Optional.of(
                     path.datagram() || path.stream() ? Cause.DATA_PORT_CLOSED : Cause.UNREACHABLE);
         }
+        if (path.loss().isCertain()) {
+            return Optional.of(Cause.PACKETS_LOST);
+        }
+        if (isLossy(path.to(), path.from())) {
+            return Optional.empty(); // answers may have been lost
+        }
         if (path.frame() < path.wanted()) {
             return Optional.of(Cause.LARGE_PACKETS_LOST);
         }
-        if (!path.encrypted() && !hasChangedLink(path.from()) && !hasChangedLink(path.to())) {
+        if (!path.encrypted()
+                && both
+                && !hasChangedLink(path.from())
+                && !hasChangedLink(path.to())) {
             return Optional.of(Cause.ENCRYPTED_PORT_CLOSED);
         }
         // a connection needs both directions
@@ -208,6 +230,64 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
         Cause cause = Cause.LARGE_PACKETS_LOST;
         String command = cause.command().replace("SIZE", Integer.toString(size));
         return new Finding(cause, nodes, List.of(evidence), command);
+    }
+
+    /// Blames the rules that were seen to drop the probes, on whichever side they stand; nodes only for the rest.
+    private List<Finding> blame(Cause cause, List<Path> broken) {
+        var left = new ArrayList<>(broken);
+        var all = new ArrayList<Finding>();
+        Predicate<Packet> probe =
+                each ->
+                        cause == Cause.PROBE_PORT_CLOSED
+                                ? each.purpose() == Purpose.PEER && each.port() == PROBE_PORT
+                                : each.purpose() == null;
+        for (ExaminedNode node : nodes) {
+            for (DropRule rule : node.ways().rules()) {
+                List<Path> its =
+                        broken.stream().filter(each -> explains(rule, probe, node, each)).toList();
+                if (rule.isTraced() ? !its.isEmpty() : its.stream().anyMatch(left::contains)) {
+                    left.removeAll(its);
+                    // a rule against frames may close belt's other ports too
+                    DropRule seen =
+                            rule.only(each ->
+                                    each.purpose() == null
+                                            || (each.purpose() == Purpose.PEER
+                                                    && isOwnPort(each.port())));
+                    all.add(seen.blamed(cause, finding(cause, node, its).evidence()));
+                }
+            }
+        }
+        all.addAll(byNode(cause, left));
+        return all;
+    }
+
+    private boolean isOwnPort(int port) {
+        return port == PROBE_PORT
+                || nodes.stream()
+                        .flatMap(each -> each.paths().managers().stream())
+                        .anyMatch(each -> each.address().endsWith(":" + port));
+    }
+
+    private static boolean explains(
+            DropRule rule, Predicate<Packet> probe, ExaminedNode node, Path path) {
+        boolean sends = path.from().equals(node);
+        if (!path.touches(node)) {
+            return false;
+        }
+        if (rule.chain() == null) {
+            Optional<Cidr> range = Cidr.find(rule.text().replaceFirst("^\\S+ (\\S+).*", "$1"));
+            return sends
+                    && Cidr.find(path.to().facts().dataPath())
+                            .filter(to -> range.isPresent() && range.get().contains(to))
+                            .isPresent();
+        }
+        if (!rule.isTraced()) {
+            return !rule.filtersForwarding()
+                    && !rule.chain()
+                            .name()
+                            .matches(sends ? "INPUT|PREROUTING" : "OUTPUT|POSTROUTING");
+        }
+        return rule.dropped(probe.and(each -> each.in().isEmpty() == (sends != each.answer())));
     }
 
     /// Blames as few nodes as possible: first the one that most of the broken paths have in common, at best as their
@@ -258,6 +338,17 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
                                     + port
                                     + "/udp are lost, "
                                     + (datagrams ? "other packets arrive" : "TCP arrives"));
+            case PACKETS_LOST ->
+                    Finding.of(
+                            cause,
+                            List.of(node.name()),
+                            where
+                                    + ": "
+                                    + broken.stream()
+                                            .map(Path::loss)
+                                            .reduce(Loss::plus)
+                                            .orElseThrow()
+                                            .text("packets"));
             case SITE_UNREACHABLE ->
                     Finding.of(
                             cause,
@@ -330,34 +421,47 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
     private List<Finding> managers(Set<Integer> blocked) {
         var all = new ArrayList<Finding>();
         for (ExaminedNode manager : nodes) {
-            var from = new ArrayList<String>();
+            var from = new ArrayList<ExaminedNode>();
             String address = "";
             for (ExaminedNode node : nodes) {
-                if (node.equals(manager)) {
-                    continue;
-                }
                 Optional<Manager> missed =
                         node.paths().managers().stream()
-                                .filter(each -> !each.reached())
-                                .filter(each -> each.nodeId().equals(manager.facts().nodeId()))
+                                .filter(each ->
+                                        !each.reached()
+                                                && each.nodeId().equals(manager.facts().nodeId()))
                                 .findFirst();
-                if (missed.isPresent() && isOpen(node, manager) && isOpen(manager, node)) {
-                    from.add(node.name());
+                if (missed.isPresent()
+                        && !node.equals(manager)
+                        && isOpen(node, manager)
+                        && isOpen(manager, node)
+                        && !isLossy(node, manager)
+                        && !isLossy(manager, node)) {
+                    from.add(node);
                     address = missed.get().address();
                 }
             }
             if (!from.isEmpty() && !blocked.contains(manager.number())) {
-                all.add(
-                        Finding.of(
-                                Cause.MANAGER_PORT_CLOSED,
-                                List.of(manager.name()),
-                                String.join(", ", from)
-                                        + " → "
-                                        + manager.name()
-                                        + ": no connection to "
-                                        + address));
+                all.addAll(closedManager(manager, from, address));
             }
         }
         return all;
+    }
+
+    private static List<Finding> closedManager(
+            ExaminedNode manager, List<ExaminedNode> from, String address) {
+        String senders = from.stream().map(ExaminedNode::name).collect(Collectors.joining(", "));
+        String seen = senders + " → " + manager.name() + ": no connection to " + address;
+        Predicate<Packet> probe =
+                each -> each.purpose() == Purpose.PEER && address.endsWith(":" + each.port());
+        List<Finding> byRules =
+                Stream.concat(Stream.of(manager), from.stream())
+                        .flatMap(each -> each.ways().rules().stream())
+                        .filter(each -> each.dropped(probe))
+                        .map(each ->
+                                each.only(probe).blamed(Cause.MANAGER_PORT_CLOSED, List.of(seen)))
+                        .toList();
+        return byRules.isEmpty()
+                ? List.of(Finding.of(Cause.MANAGER_PORT_CLOSED, List.of(manager.name()), seen))
+                : byRules;
     }
 }

@@ -1,6 +1,5 @@
 package belt.operations.doctor;
 
-import belt.client.PathReport;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -9,9 +8,8 @@ import java.util.Map;
 /// One probe of all nodes. Each hears only what the others send within its own window, and slow nodes begin theirs late.
 ///
 /// @param window how long each node sent and listened
-/// @param reports by the nodes' numbers
 /// @param lags by the nodes' names: how much longer than the window the answer took, and so how late it began at worst
-record ProbeRound(Duration window, Map<Integer, PathReport> reports, Map<String, Duration> lags) {
+record ProbeRound(Duration window, Map<String, Duration> lags) {
     /// The most that nodes accept.
     static final Duration LONGEST = Duration.ofSeconds(20);
 

@@ -14,6 +14,7 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.doctor.PacketWay.Place;
 import belt.operations.doctor.PacketWay.Question;
 import belt.provider.Machine;
+import belt.provider.MachineState;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,9 +134,18 @@ public final class WayFinder {
                 Stream.concat(Stream.of(question.from()), some.values().stream().map(Place::node))
                         .distinct()
                         .toList();
+        List<Machine> all = clusterContext.cluster().inventory().machines();
+        // a published port needs another node as its client
+        Stream<Machine> client =
+                all.stream()
+                        .filter(each ->
+                                names.size() == 1
+                                        && !question.port().isEmpty()
+                                        && !names.contains(each.name())
+                                        && each.state() != MachineState.STOPPED)
+                        .limit(1);
         List<Machine> machines =
-                clusterContext.cluster().inventory().machines().stream()
-                        .filter(each -> names.contains(each.name()))
+                Stream.concat(all.stream().filter(each -> names.contains(each.name())), client)
                         .toList();
         Diagnosis diagnosis = new Examination(clusterContext, apis).runInTurn(machines);
         var way =

@@ -8,6 +8,8 @@ import belt.client.NetworkFacts.Usage;
 import belt.client.PathReport;
 import belt.client.PathReport.Heard;
 import belt.client.PathReport.Manager;
+import belt.client.WayReport;
+import belt.client.WayReport.Attempt;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,6 +42,11 @@ final class Answers {
         Duration ahead = Duration.ofMillis(20);
         Duration uncertainty = Duration.ZERO;
         final List<Address> addresses = new ArrayList<>();
+        final List<Attempt> attempts = new ArrayList<>();
+        final List<String> unmasqueraded = new ArrayList<>();
+        final Map<String, List<String>> claims = new HashMap<>();
+        final Map<Integer, Knock> operator = new HashMap<>();
+        String drops = "";
         final List<Overlap> overlaps = new ArrayList<>();
         final List<Difference> differences = new ArrayList<>();
 
@@ -71,7 +78,17 @@ final class Answers {
                             tunnels);
             var managers = List.of(new Manager("id1", "10.77.1.1:2377", reachesManager));
             var report = new PathReport(tunnel, error, hearsDatagrams, heard, managers);
-            return new ExaminedNode(number, "node" + number, facts, ahead, uncertainty, report);
+            return new ExaminedNode(
+                    number,
+                    "node" + number,
+                    facts,
+                    ahead,
+                    uncertainty,
+                    report,
+                    new Ways(
+                            new WayReport(attempts, unmasqueraded, claims, List.of("mac" + number)),
+                            operator,
+                            DropOutput.parse("node" + number, drops).rules(4789)));
         }
     }
 
@@ -81,6 +98,8 @@ final class Answers {
     private record Way(int from, int to) {}
 
     private int withoutWireGuard;
+    private final Map<Way, Integer> lost = new HashMap<>();
+    final Map<String, String> silent = new HashMap<>();
     ManagerCauses managers = new ManagerCauses(List.of(), 1, 1);
 
     private final List<Of> nodes;
@@ -103,6 +122,12 @@ final class Answers {
     /// Frames from one node to another arrive up to this size only.
     Answers frames(int from, int to, int size) {
         frames.put(new Way(from, to), size);
+        return this;
+    }
+
+    /// So many of 240 small frames from one node to another are lost.
+    Answers lose(int from, int to, int frames) {
+        lost.put(new Way(from, to), frames);
         return this;
     }
 
@@ -165,7 +190,7 @@ final class Answers {
                                                 .map(each -> heard(each, node.number))
                                                 .toList()))
                         .toList();
-        return Diagnosis.of(examined, known, managers, true);
+        return Diagnosis.of(examined, known, silent, List.of(), managers, true);
     }
 
     private boolean passes(int from, int to) {
@@ -180,6 +205,8 @@ final class Answers {
                 frames.getOrDefault(new Way(from, to), 1500),
                 pings.contains(new Way(to, from)) || passes(from, to) && passes(to, from),
                 !noStreams.contains(new Way(to, from)),
-                from != withoutWireGuard && to != withoutWireGuard);
+                from != withoutWireGuard && to != withoutWireGuard,
+                240,
+                240 - lost.getOrDefault(new Way(from, to), 0));
     }
 }

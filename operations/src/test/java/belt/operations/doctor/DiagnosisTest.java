@@ -296,7 +296,8 @@ class DiagnosisTest {
                                 }));
     }
 
-    /// The other causes say that a node could not be examined, or are about one service: {@link PacketWayTest}.
+    /// The other causes say that a node could not be examined, are about one service ({@link PacketWayTest}), or
+    /// about lost packets ({@link WayCausesTest}).
     @Test
     void everyCauseHasItsCase() {
         Set<Cause> tested = EnumSet.noneOf(Cause.class);
@@ -304,7 +305,16 @@ class DiagnosisTest {
         assertThat(EnumSet.range(Cause.NODE_SILENT, Cause.CLOCK_OFF))
                 .filteredOn(each -> !tested.contains(each))
                 .containsExactly(
-                        Cause.NODE_SILENT, Cause.NODE_LOCKED, Cause.NODE_FAILED, Cause.NO_NETWORKS);
+                        Cause.NODE_SILENT,
+                        Cause.NODE_LOCKED,
+                        Cause.NODE_FAILED,
+                        Cause.NO_NETWORKS,
+                        Cause.PACKETS_LOST,
+                        Cause.ENGINE_RULES_MISSING,
+                        Cause.PUBLISHED_PORT_CLOSED,
+                        Cause.NO_WAY_OUT,
+                        Cause.VIRTUAL_ADDRESS_SILENT,
+                        Cause.NAMES_FAIL);
     }
 
     @Test
@@ -396,12 +406,12 @@ class DiagnosisTest {
     void whatANodeMissedThatMayHaveBegunLateProvesNothing() {
         var answers = new Answers(3).noFramesTo(3).noProbesTo(3);
         var lags = Map.of("node1", Duration.ofMillis(300), "node3", Duration.ofSeconds(6));
-        var first = new ProbeRound(Duration.ofSeconds(3), Map.of(), lags);
+        var first = new ProbeRound(Duration.ofSeconds(3), lags);
         assertThat(answers.diagnosis(first.doubts()).findings())
                 .extracting(Finding::cause)
                 .containsExactly(Cause.INCONCLUSIVE);
 
-        var longer = new ProbeRound(first.nextWindow(), Map.of(), lags);
+        var longer = new ProbeRound(first.nextWindow(), lags);
         assertThat(answers.diagnosis(longer.doubts()).findings())
                 .extracting(Finding::cause)
                 .containsExactly(Cause.UNREACHABLE);

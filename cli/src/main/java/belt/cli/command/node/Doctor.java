@@ -28,14 +28,14 @@ final class Doctor implements Command {
         return Spec.of(
                         Spec.Group.OBSERVE,
                         "doctor",
-                        "Find out why containers on different nodes do not reach each other")
+                        "Find out why clients or containers do not get through")
                 .nodeArguments("[NODE…]")
                 .options(fix)
                 .example("belt doctor", "all nodes, and the paths between them")
                 .example("belt doctor node1 node4", "only these two")
                 .example("belt doctor --fix", "restores rules and entries that others changed")
                 .note(
-                        "Nodes probe each other for some seconds with the packets of the cluster's networks. Of causes that follow"
+                        "Nodes send real packets for some seconds: to each other, to published ports, virtual addresses and name servers, and out of containers. Of causes that follow"
                                 + " from another one only the first is shown. Exit code 1 if anything is wrong.");
     }
 

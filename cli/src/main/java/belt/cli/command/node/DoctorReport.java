@@ -14,6 +14,8 @@ import java.util.Map;
 
 /// What `belt doctor` prints: which nodes reach which, and below it each cause.
 record DoctorReport(Diagnosis diagnosis) {
+    private static final int MAX_UNKNOWN = 8;
+
     void print(Out out) {
         if (out.structured()) {
             out.one(view(), diagnosis);
@@ -21,6 +23,15 @@ record DoctorReport(Diagnosis diagnosis) {
         }
         List<String> matrix = new PathMatrix(diagnosis).lines();
         matrix.forEach(out::line);
+        diagnosis.unknown().stream()
+                .limit(MAX_UNKNOWN)
+                .forEach(each -> out.line("not known: " + each));
+        if (diagnosis.unknown().size() > MAX_UNKNOWN) {
+            out.line(
+                    "not known: "
+                            + (diagnosis.unknown().size() - MAX_UNKNOWN)
+                            + " more, which -o json shows");
+        }
         if (diagnosis.healthy()) {
             out.line("healthy: " + Words.count(diagnosis.nodes().size(), "node"));
         }
@@ -47,11 +58,16 @@ record DoctorReport(Diagnosis diagnosis) {
                                         each.findings().stream().map(f -> f.cause().id()).toList()))
                 .data(each ->
                         ordered(
-                                "healthy", each.healthy(),
-                                "nodes", each.nodes(),
+                                "healthy",
+                                each.healthy(),
+                                "nodes",
+                                each.nodes(),
                                 "findings",
-                                        each.findings().stream().map(DoctorReport::data).toList(),
-                                "paths", each.paths().stream().map(DoctorReport::data).toList()));
+                                each.findings().stream().map(DoctorReport::data).toList(),
+                                "unknown",
+                                each.unknown(),
+                                "paths",
+                                each.paths().stream().map(DoctorReport::data).toList()));
     }
 
     private static Map<String, Object> data(Finding finding) {
@@ -65,10 +81,18 @@ record DoctorReport(Diagnosis diagnosis) {
 
     private static Map<String, Object> data(Path path) {
         return ordered(
-                "from", path.from().name(),
-                "to", path.to().name(),
-                "state", path.state().name().toLowerCase(Locale.ROOT).replace('_', '-'),
-                "largestPacket", path.frame());
+                "from",
+                path.from().name(),
+                "to",
+                path.to().name(),
+                "state",
+                path.state().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                "largestPacket",
+                path.frame(),
+                "packetsSent",
+                path.loss().sent(),
+                "packetsLost",
+                path.loss().lost());
     }
 
     /// @param members names and values in turn

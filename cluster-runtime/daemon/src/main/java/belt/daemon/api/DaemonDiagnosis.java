@@ -8,15 +8,18 @@ import belt.http.swarm.LocalNode.RemoteManager;
 import belt.model.EngineDescription;
 import belt.model.NodeId;
 import belt.model.ServiceId;
+import belt.overlay.diagnosis.Attempt;
 import belt.overlay.diagnosis.HostFacts;
 import belt.overlay.diagnosis.HostFacts.Usage;
 import belt.overlay.diagnosis.NodeDiagnosis;
 import belt.overlay.diagnosis.ProbeOrder;
 import belt.overlay.diagnosis.ProbeReport;
+import belt.overlay.diagnosis.WayReport;
 import belt.overlay.kernel.ServiceForwarding;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
@@ -150,6 +153,8 @@ record DaemonDiagnosis(
             o.number("Frame", heard.frame());
             o.flag("Echo", heard.echo());
             o.flag("Stream", heard.stream());
+            o.number("Sent", heard.sent());
+            o.number("Arrived", heard.arrived());
             Boolean encrypted = heard.encrypted();
             if (encrypted != null) {
                 o.flag("Encrypted", encrypted);
@@ -162,6 +167,42 @@ record DaemonDiagnosis(
             throws InterruptedException {
         ServiceForwarding found = networks.forwarding(new ServiceId(service));
         return new ForwardingJson(found, networks.answers(found, port));
+    }
+
+    @Override
+    public Consumer<JsonWriter> ways(Duration window, String peer, List<String> neighbours)
+            throws InterruptedException {
+        WayReport report = networks.probeWays(peer, neighbours, window);
+        return json ->
+                json.object(o -> {
+                    o.array("Attempts", report.attempts(), DaemonDiagnosis::attempt);
+                    o.array("Unmasqueraded", report.unmasqueraded(), JsonWriter::value);
+                    o.array("MACs", report.macs(), JsonWriter::value);
+                    o.object(
+                            "Claims",
+                            claims ->
+                                    report.claims()
+                                            .forEach((address, macs) ->
+                                                    claims.array(
+                                                            address, macs, JsonWriter::value)));
+                });
+    }
+
+    private static void attempt(JsonWriter json, Attempt attempt) {
+        json.object(o -> {
+            o.text("Purpose", attempt.purpose().word());
+            o.text("From", attempt.from());
+            o.text("To", attempt.to());
+            o.text("Service", attempt.service());
+            o.number("Sent", attempt.sent());
+            o.number("Answered", attempt.answered());
+            o.number("Refused", attempt.refused());
+        });
+    }
+
+    @Override
+    public String drops(Duration window, int port) throws InterruptedException {
+        return networks.watchDrops(window, port);
     }
 
     @Override

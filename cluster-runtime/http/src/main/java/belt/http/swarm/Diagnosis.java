@@ -3,6 +3,7 @@ package belt.http.swarm;
 import belt.http.json.JsonWriter;
 import belt.http.server.ApiError;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -29,6 +30,18 @@ public interface Diagnosis {
 
     /// Sends probes to other nodes, and reports what arrives from them.
     Consumer<JsonWriter> probe(Probe probe) throws InterruptedException;
+
+    /// Sends packets along the ways of users and tasks, and reports what comes back.
+    ///
+    /// @param peer the address of a node whose published ports it tries; empty for none
+    /// @param neighbours addresses of which it asks who has them
+    Consumer<JsonWriter> ways(Duration window, String peer, List<String> neighbours)
+            throws InterruptedException;
+
+    /// Watches which of the node's rules drop probes, and reports what the packet filter says.
+    ///
+    /// @param port the UDP port of VXLAN frames
+    String drops(Duration window, int port) throws InterruptedException;
 
     /// How the node forwards connections to a service, as JSON.
     ///
@@ -59,6 +72,16 @@ public interface Diagnosis {
 
         @Override
         public Consumer<JsonWriter> forwarding(String service, String port) {
+            throw missing();
+        }
+
+        @Override
+        public Consumer<JsonWriter> ways(Duration window, String peer, List<String> neighbours) {
+            throw missing();
+        }
+
+        @Override
+        public String drops(Duration window, int port) {
             throw missing();
         }
 

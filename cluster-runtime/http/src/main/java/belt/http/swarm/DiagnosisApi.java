@@ -7,6 +7,7 @@ import belt.http.server.Router;
 import belt.net.Cidr;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /// `/belt/v1/diagnosis`: a node's part of `belt doctor`.
@@ -16,6 +17,7 @@ final class DiagnosisApi {
     private static final int MIN_MTU = 576;
     private static final int MAX_MTU = 65_535;
     private static final int MAX_SECONDS = 20;
+    private static final int MAX_NEIGHBOURS = 64;
 
     private final Diagnosis diagnosis;
 
@@ -26,6 +28,8 @@ final class DiagnosisApi {
     void addTo(Router router) {
         router.on("GET", "/belt/v1/diagnosis", (exchange, _) -> facts(exchange))
                 .on("GET", "/belt/v1/diagnosis/probe", (exchange, _) -> probe(exchange))
+                .on("GET", "/belt/v1/diagnosis/ways", (exchange, _) -> ways(exchange))
+                .on("GET", "/belt/v1/diagnosis/drops", (exchange, _) -> drops(exchange))
                 .on(
                         "GET",
                         "/belt/v1/diagnosis/services/{id}",
@@ -49,9 +53,41 @@ final class DiagnosisApi {
                         number(query, "self", 1, MAX_NUMBER),
                         number(query, "port", 1, MAX_PORT),
                         number(query, "mtu", MIN_MTU, MAX_MTU),
-                        Duration.ofSeconds(number(query, "seconds", 1, MAX_SECONDS)),
+                        window(query),
                         peers(query));
         exchange.json(200, diagnosis.probe(probe));
+    }
+
+    private void ways(Exchange exchange) throws InterruptedException {
+        Query query = exchange.query();
+        String peer = String.join("", addresses(query, "peer", 1));
+        exchange.json(
+                200,
+                diagnosis.ways(window(query), peer, addresses(query, "neighbour", MAX_NEIGHBOURS)));
+    }
+
+    private void drops(Exchange exchange) throws InterruptedException {
+        Query query = exchange.query();
+        String seen = diagnosis.drops(window(query), number(query, "port", 1, MAX_PORT));
+        exchange.json(200, json -> json.object(o -> o.text("Output", seen)));
+    }
+
+    private static Duration window(Query query) {
+        return Duration.ofSeconds(number(query, "seconds", 1, MAX_SECONDS));
+    }
+
+    private static List<String> addresses(Query query, String name, int max) {
+        List<String> all = query.all(name);
+        if (all.size() > max) {
+            throw ApiError.badRequest(
+                    "%s is given %d times, and may be given %d".formatted(name, all.size(), max));
+        }
+        for (String each : all) {
+            if (each.contains("/") || Cidr.find(each).isEmpty()) {
+                throw ApiError.badRequest(name + " must be an address, not '" + each + "'");
+            }
+        }
+        return all;
     }
 
     private static int number(Query query, String name, int least, int most) {

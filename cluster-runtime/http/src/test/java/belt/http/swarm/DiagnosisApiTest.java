@@ -49,6 +49,17 @@ class DiagnosisApiTest {
         }
 
         @Override
+        public Consumer<JsonWriter> ways(Duration window, String peer, List<String> neighbours) {
+            return json ->
+                    json.object(o -> o.text("Asked", window + " " + peer + " " + neighbours));
+        }
+
+        @Override
+        public String drops(Duration window, int port) {
+            return window + " " + port;
+        }
+
+        @Override
         public int repair() {
             return 7;
         }
@@ -131,5 +142,19 @@ class DiagnosisApiTest {
         serve(Diagnosis.NONE);
         assertThat(ask("GET", "/belt/v1/diagnosis"))
                 .contains("501 ", "this node takes no part in the cluster's networks");
+    }
+
+    @Test
+    void waysAndDropsTakeOnlyAddressesAndNumbers() throws Exception {
+        String ways = "/belt/v1/diagnosis/ways?seconds=3";
+        assertThat(ask("GET", ways + "&peer=10.0.0.2&neighbour=10.0.0.3&neighbour=10.0.0.4"))
+                .contains("PT3S 10.0.0.2 [10.0.0.3, 10.0.0.4]");
+        assertThat(ask("GET", ways + "&peer=node2"))
+                .contains("400", "peer must be an address, not 'node2'");
+        assertThat(ask("GET", ways + "&neighbour=10.0.0.2".repeat(65)))
+                .contains("400", "given 65 times");
+        assertThat(ask("GET", "/belt/v1/diagnosis/drops?seconds=4&port=4789"))
+                .contains("PT4S 4789");
+        assertThat(ask("GET", "/belt/v1/diagnosis/drops?seconds=4&port=x")).contains("400");
     }
 }

@@ -104,7 +104,7 @@ public record HostFacts(
                                 inspection.tunnels()));
     }
 
-    private static List<Address> ownAddresses() throws SocketException {
+    static List<Address> ownAddresses() throws SocketException {
         return NetworkInterface.networkInterfaces().flatMap(HostFacts::addresses).toList();
     }
 

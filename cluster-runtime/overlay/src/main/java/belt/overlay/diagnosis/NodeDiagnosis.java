@@ -1,9 +1,13 @@
 package belt.overlay.diagnosis;
 
 import belt.model.ServiceId;
+import belt.net.probe.DropScript;
 import belt.overlay.kernel.Host;
 import belt.overlay.kernel.KernelNetworks;
 import belt.overlay.kernel.ServiceForwarding;
+import belt.overlay.names.ResolverFile;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 /// A node's answers to `belt doctor`.
@@ -11,12 +15,14 @@ public final class NodeDiagnosis {
     private final Host host;
     private final KernelNetworks kernel;
     private final PathProbe probe;
+    private final WayProbe ways;
     private final PathWatch paths;
 
     public NodeDiagnosis(Host host, KernelNetworks kernel) {
         this.host = host;
         this.kernel = kernel;
         this.probe = new PathProbe(host);
+        this.ways = new WayProbe(host, ResolverFile.HOST);
         this.paths = new PathWatch(host);
     }
 
@@ -28,6 +34,22 @@ public final class NodeDiagnosis {
     /// As {@link PathProbe#run}.
     public ProbeReport probe(ProbeOrder order) throws InterruptedException {
         return probe.run(order);
+    }
+
+    /// As {@link WayProbe#run}.
+    public WayReport probeWays(String peer, List<String> neighbours, Duration window)
+            throws InterruptedException {
+        return ways.run(kernel.destinations(), peer, neighbours, window);
+    }
+
+    /// Watches for a time which of the node's rules drop probes.
+    ///
+    /// @return the output of {@link DropScript}
+    public String watchDrops(Duration time, int dataPort) throws InterruptedException {
+        return host.command(Host.NODE, "sh", "-c", DropScript.text(time, dataPort))
+                .within(time.plusMinutes(1))
+                .run()
+                .out();
     }
 
     /// As {@link KernelNetworks#repaired}.

@@ -4,6 +4,8 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.net.probe.Purpose;
+import belt.overlay.diagnosis.DatagramExchange.Received;
 import belt.overlay.diagnosis.ProbeOrder.Peer;
 import belt.overlay.diagnosis.ProbeReport.Heard;
 import belt.overlay.diagnosis.ProbeReport.Tunnel;
@@ -12,6 +14,7 @@ import belt.overlay.kernel.Host;
 import belt.overlay.kernel.NetworkMtu;
 import belt.overlay.kernel.OverlayProblem;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,9 +27,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,8 +64,8 @@ public final class PathProbe {
 
     /// What an examination collects; filled by several threads.
     private record Findings(
-            Map<Integer, Integer> datagrams,
-            Map<Integer, Integer> frames,
+            Map<Integer, Received> datagrams,
+            Map<Integer, Received> frames,
             Set<Integer> echoes,
             Set<Integer> streams,
             Map<Integer, Boolean> encrypted,
@@ -104,11 +109,23 @@ public final class PathProbe {
         var jobs = new ArrayList<Fanout.Job<Boolean>>();
         DatagramSocket datagrams = sockets.datagrams();
         if (datagrams != null) {
-            jobs.add(job("datagrams", () -> exchange(order, datagrams, found, end)));
+            jobs.add(
+                    job(
+                            "datagrams",
+                            () ->
+                                    host.in(
+                                            Host.NODE,
+                                            () -> exchange(order, datagrams, found, end))));
         }
         DatagramSocket frames = sockets.frames();
         if (frames != null) {
-            jobs.add(job("frames", () -> exchangeFrames(order, frames, found, end)));
+            jobs.add(
+                    job(
+                            "frames",
+                            () ->
+                                    host.in(
+                                            tunnel.place(),
+                                            () -> exchangeFrames(order, frames, found, end))));
         }
         ServerSocket streams = sockets.streams();
         if (streams != null) {
@@ -162,17 +179,21 @@ public final class PathProbe {
     }
 
     private static Heard heard(int peer, Findings found) {
+        Received frames = found.frames.getOrDefault(peer, new Received(0, new TreeSet<>()));
         return new Heard(
                 peer,
                 found.datagrams.containsKey(peer),
-                found.frames.getOrDefault(peer, 0),
+                frames.largest(),
                 found.echoes.contains(peer),
                 found.streams.contains(peer),
-                found.encrypted.get(peer));
+                found.encrypted.get(peer),
+                frames.sent(),
+                frames.numbers().size());
     }
 
     private static boolean exchange(
-            ProbeOrder order, DatagramSocket socket, Findings found, Deadline end) {
+            ProbeOrder order, DatagramSocket socket, Findings found, Deadline end)
+            throws IOException {
         List<InetSocketAddress> peers =
                 order.peers().stream()
                         .map(peer -> new InetSocketAddress(peer.address(), PORT))
@@ -184,7 +205,8 @@ public final class PathProbe {
     }
 
     private boolean exchangeFrames(
-            ProbeOrder order, DatagramSocket socket, Findings found, Deadline end) {
+            ProbeOrder order, DatagramSocket socket, Findings found, Deadline end)
+            throws IOException {
         List<InetSocketAddress> peers =
                 order.peers().stream()
                         .map(Peer::number)
@@ -194,7 +216,9 @@ public final class PathProbe {
         List<Integer> contents = sizes(order.mtu()).map(size -> size - headers).toList();
         new DatagramExchange(order.run(), order.self(), contents)
                 .run(socket, peers, end)
-                .forEach((peer, content) -> found.frames.put(peer, content + headers));
+                .forEach((peer, came) ->
+                        found.frames.put(
+                                peer, new Received(came.largest() + headers, came.numbers())));
         return true;
     }
 
@@ -231,11 +255,19 @@ public final class PathProbe {
         return host.in(
                 Host.NODE,
                 () -> {
-                    while (!end.passed()) {
+                    // a new connection is quicker than the kernel's repetition of a lost packet
+                    for (int tries = 1; !end.passed(); tries++) {
                         try (var socket = new Socket()) {
-                            long left = Math.max(1, end.left().toMillis());
+                            long left =
+                                    Math.clamp(end.left().toMillis(), 1, RETRY.toMillis() * tries);
+                            socket.bind(
+                                    new InetSocketAddress(
+                                            Purpose.PEER.port(
+                                                    RandomGenerator.getDefault().nextInt())));
                             socket.connect(address, Math.toIntExact(left));
                             return true;
+                        } catch (SocketTimeoutException | BindException e) {
+                            LOG.trace("no connection to {} yet", address, e);
                         } catch (IOException e) {
                             LOG.trace("{} refuses a connection", address, e);
                             end.pause(RETRY); // it may not listen yet

@@ -36,13 +36,17 @@ public record ProbeReport(
     /// @param echo whether the peer answered a ping through the tunnel; its checksum is never left to a network card
     /// @param stream whether the peer accepted a TCP connection
     /// @param encrypted whether the peer answered a ping by WireGuard; null if the two are on no encrypted network
+    /// @param sent how many small packets it sent through the tunnel while this node listened; 0 if unknown
+    /// @param arrived how many of them
     public record Heard(
             int number,
             boolean datagram,
             int frame,
             boolean echo,
             boolean stream,
-            @Nullable Boolean encrypted) {}
+            @Nullable Boolean encrypted,
+            int sent,
+            int arrived) {}
 
     public ProbeReport {
         peers = List.copyOf(peers);

@@ -193,6 +193,11 @@ public final class KernelNetworks implements TaskNetworks, AutoCloseable {
         return call(() -> state.forwarding(service));
     }
 
+    /// Where connections that begin on this node can go.
+    public Destinations destinations() throws InterruptedException {
+        return call(state::destinations);
+    }
+
     private NetworkDelivery require(String network) {
         NetworkDelivery found =
                 state.table()

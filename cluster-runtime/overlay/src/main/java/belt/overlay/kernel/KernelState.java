@@ -424,6 +424,10 @@ final class KernelState {
         return new ForwardingReader(table, host, ports, kernel).read(service);
     }
 
+    Destinations destinations() {
+        return Destinations.of(table, host, ports);
+    }
+
     /// The addresses of the nodes of other sites with which this one shares a network.
     List<String> tunnels() {
         return List.copyOf(otherSites.peers().peers().keySet());

@@ -124,17 +124,25 @@ class PathProbeIT {
                         Tunnel.OPEN,
                         Tunnel.PORT_TAKEN);
         assertThat(reports).allMatch(report -> report.managers().size() == 1);
+        assertThat(reports.get(GOOD - 1).peers().getFirst())
+                .matches(each -> each.sent() > 0 && each.arrived() == each.sent());
         assertThat(reports.get(GOOD - 1).peers())
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("sent", "arrived")
                 .containsExactly(
-                        new Heard(ALSO_GOOD, true, 1500, true, true, null),
-                        new Heard(DROPS_FRAMES, true, 1500, false, true, null),
-                        new Heard(CLOSES_PROBES, true, 1500, true, false, null),
-                        new Heard(SMALL_HOP, true, 1420, true, true, null),
-                        new Heard(PORT_TAKEN, true, 0, false, true, null));
+                        seen(ALSO_GOOD, true, 1500, true, true),
+                        seen(DROPS_FRAMES, true, 1500, false, true),
+                        seen(CLOSES_PROBES, true, 1500, true, false),
+                        seen(SMALL_HOP, true, 1420, true, true),
+                        seen(PORT_TAKEN, true, 0, false, true));
         assertThat(reports.get(DROPS_FRAMES - 1).peers())
                 .allMatch(heard -> heard.datagram() && heard.frame() == 0);
         assertThat(reports.get(CLOSES_PROBES - 1).peers())
                 .noneMatch(Heard::datagram)
-                .contains(new Heard(GOOD, false, 1500, true, true, null));
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("sent", "arrived")
+                .contains(seen(GOOD, false, 1500, true, true));
+    }
+
+    private static Heard seen(int node, boolean datagram, int frame, boolean echo, boolean stream) {
+        return new Heard(node, datagram, frame, echo, stream, null, 0, 0);
     }
 }
