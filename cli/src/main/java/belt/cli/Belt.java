@@ -6,6 +6,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
 import belt.cli.command.Tree;
 import belt.cli.command.Values;
@@ -214,6 +215,7 @@ public final class Belt {
         } finally {
             call.out().endResults();
         }
+        PlanInputs.planned(call.out().plannedChanges());
         boolean pending = call.out().endPlan() && call.planning();
         if (interrupts.exitCode() != 0) {
             return interrupted();

@@ -56,6 +56,10 @@ class SavedPlanTest {
                 "up new.yaml",
                 "new.yaml",
                 "cluster: fresh\nprovider: fake\nmachines: [{name: n1, role: manager, size: 1gb}]\nservices: {u: {image: nginx, env: {MODE: %s}}}\n");
+        assertBinds(
+                "up",
+                "belt.yaml",
+                "cluster: fresh\nprovider: fake\nmachines: [{name: n1, role: manager, size: 1gb}]\nservices: {u: {image: nginx, env: {MODE: %s}}}\n");
         assertBinds("play play.yaml node1", "motd.j2", "%s");
     }
 }

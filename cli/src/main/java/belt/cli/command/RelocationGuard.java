@@ -2,21 +2,20 @@ package belt.cli.command;
 
 import belt.operations.invocation.Risk;
 import belt.operations.invocation.Risks;
+import belt.operations.plan.PlannedChange;
 import belt.operations.relocation.Relocation;
 
 /// Tells the operator what a change of nodes does to tasks and their data, before the change and in its plan.
 public record RelocationGuard(Call call, Relocation relocation) {
     /// Names volumes and tasks. By itself for a command that asks for a risk anyway, or asks as little as Docker does.
     public void show() {
-        relocation
-                .lines()
-                .forEach(line -> {
-                    if (call.planning()) {
-                        call.out().plan(line);
-                    } else {
-                        call.out().warn(line.substring(2).replaceFirst(" {2}", ": "));
-                    }
-                });
+        for (PlannedChange each : relocation.planned()) {
+            if (call.planning()) {
+                call.out().plan(each);
+            } else {
+                call.out().warn(each.kind() + " " + each.name() + ": " + each.detail());
+            }
+        }
         if (!relocation.doubt().isEmpty()) {
             call.out().warn(relocation.doubt());
         }

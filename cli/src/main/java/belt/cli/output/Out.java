@@ -8,7 +8,9 @@ import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.json.Json;
 import belt.operations.invocation.Reporter;
+import belt.operations.plan.PlannedChange;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +26,7 @@ public final class Out implements Reporter {
 
     private final Io io;
     private final Style style;
-    private final List<PlanLine> plan = new ArrayList<>();
+    private final List<PlannedChange> plan = new ArrayList<>();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final List<Result> results = new ArrayList<>();
     private boolean listsResults;
@@ -138,24 +140,54 @@ public final class Out implements Reporter {
         };
     }
 
-    /// Prints a line of a plan: a change, `+ machine web1  fake 1gb`, below it what exactly differs, or a remark on all
-    /// of it. In a format for programs the changes are one list, which {@link #endPlan} prints, and all else is a
-    /// message.
-    public void plan(String text) {
+    /// Prints a change of a plan. In a format for programs the changes are one list, which {@link #endPlan} prints.
+    public void plan(PlannedChange change) {
         planned = true;
-        boolean change = PlanLine.isOne(text);
-        if (change) {
-            PlanLine line = PlanLine.parse(text);
-            pending |= line.changes();
-            plan.add(line);
-        } else if (text.startsWith("  ") && !plan.isEmpty()) {
-            plan.add(plan.removeLast().with(text.strip()));
-        } else if (structured()) {
-            say(text);
-        }
+        pending |= change.changes();
+        plan.add(change);
         if (!structured()) {
+            change.lines().forEach(text -> line(VisibleText.of(text)));
+        }
+    }
+
+    /// Prints a remark on a whole plan, such as its cost. Programs get it as a message.
+    public void remark(String text) {
+        planned = true;
+        if (structured()) {
+            say(text);
+        } else {
             line(VisibleText.of(text));
         }
+    }
+
+    /// The changes that {@link #plan} was given.
+    public List<PlannedChange> plannedChanges() {
+        return List.copyOf(plan);
+    }
+
+    private static View<PlannedChange> planView() {
+        return View.<PlannedChange>of("change", PlannedChange::name)
+                .unsorted()
+                .column("ACTION", each -> each.action().word())
+                .column("WHAT", PlannedChange::kind)
+                .column("NAME", PlannedChange::name)
+                .column("DETAIL", PlannedChange::detail)
+                .data(each -> {
+                    var data = new LinkedHashMap<String, Object>();
+                    data.put("action", each.action().word());
+                    data.put("what", each.kind());
+                    data.put("name", each.name());
+                    data.put("detail", each.detail());
+                    if (!each.fields().isEmpty()) {
+                        data.put("differences", each.fields());
+                    }
+                    return data;
+                });
+    }
+
+    /// Tells a change that is about to be made.
+    public void announce(PlannedChange change) {
+        change.lines().forEach(this::say);
     }
 
     /// Records for `--exit-code` whether there is something to do, where a plan is shown by {@link #list}.
@@ -163,12 +195,12 @@ public final class Out implements Reporter {
         pending |= any;
     }
 
-    /// Prints a line of a plan that is being carried out. Programs get the changes as they get a plan's.
-    public void applied(String text) {
+    /// The same, but programs get the changes as they get a plan's.
+    public void applied(PlannedChange change) {
         if (structured()) {
-            plan(text);
+            plan(change);
         } else {
-            say(text);
+            announce(change);
         }
     }
 
@@ -177,7 +209,7 @@ public final class Out implements Reporter {
     /// @return whether there is something to do
     public boolean endPlan() {
         if (planned && structured()) {
-            list(PlanLine.view(), plan);
+            list(planView(), plan);
         }
         return pending;
     }

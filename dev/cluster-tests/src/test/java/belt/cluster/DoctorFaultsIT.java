@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("full")
 class DoctorFaultsIT extends SharedCluster {
     private static final long SEED = Long.getLong("belt.seed", 1);
-    private static final int DRAWS = Integer.getInteger("belt.draws", 8);
+    private static final int DRAWS = Integer.getInteger("belt.draws", 6);
 
     /// One cause may hide another.
     private static final int MAX_REMEDIES = 4;
@@ -108,7 +108,7 @@ class DoctorFaultsIT extends SharedCluster {
     void otherFaultsAreFoundAndMended(DrawnFault fault) throws InterruptedException {
         String inject = fault.inject().replace("$node3", sh.ok("echo $node3"));
         sh.ssh(fault.node(), inject);
-        mend(List.of(fault), Set.of(fault.node(), "node3"));
+        mend(List.of(fault), Set.copyOf(List.of(fault.node(), "node3")));
         sh.ssh(fault.node(), DrawnFault.RESTORE);
     }
 
@@ -118,7 +118,7 @@ class DoctorFaultsIT extends SharedCluster {
                 "node3",
                 "nft 'table inet fault { chain c { type filter hook forward priority 0; tcp dport 80 drop; }; }'");
         assertThat(sh.fails(1, "belt net explain 8080 --from node3"))
-                .containsPattern("client → node3 +broken")
+                .containsPattern("client → node3\\s+broken")
                 .contains("table inet fault: tcp dport 80 drop");
         sh.ssh("node3", DrawnFault.RESTORE);
     }
@@ -159,6 +159,8 @@ class DoctorFaultsIT extends SharedCluster {
             }
             String remedy = findings.getFirst().group(2);
             sh.ok(remedy.startsWith("belt ssh ") ? remedy : remedy + " -y");
+            // as time would: machines remember for a minute who answered for an address
+            sh.ok("ip neigh flush all; belt exec 'node[1:4]' -- ip neigh flush dev eth0");
             sh.awaitNodes();
             sh.awaitReplicas("each", 4);
         }

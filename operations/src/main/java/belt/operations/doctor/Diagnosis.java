@@ -1,8 +1,10 @@
 package belt.operations.doctor;
 
+import belt.operations.invocation.Risks;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,7 +72,7 @@ public record Diagnosis(
         all.addAll(pathCauses.findings(blocked));
         // tasks of a node that is in trouble get no packets, wherever these start
         boolean disturbed = all.stream().anyMatch(each -> each.cause().disturbsWays());
-        var doubts = new ArrayList<>(unknown);
+        var doubts = new LinkedHashMap<String, List<String>>();
         var deadPorts = new ArrayList<DeadPort>();
         for (ExaminedNode node : nodes) {
             if (!blocked.contains(node.number()) && !slow.contains(node.name())) {
@@ -82,16 +84,22 @@ public record Diagnosis(
                                         each.cause().repairable()
                                                 && each.nodes().contains(node.name()));
                 all.addAll(repairable ? List.of() : verdict.findings());
-                doubts.addAll(verdict.unknown());
+                verdict.unknown()
+                        .forEach(line ->
+                                doubts.computeIfAbsent(line, _ -> new ArrayList<>())
+                                        .add(node.name()));
                 deadPorts.addAll(verdict.deadPorts());
             }
         }
+        var lines = new ArrayList<>(unknown);
+        doubts.forEach(
+                (line, names) -> lines.add(line.replace(WayCauses.NODES, Risks.named(names))));
         managers.finding(all).ifPresent(all::add);
         return new Diagnosis(
                 nodes.stream().map(ExaminedNode::name).toList(),
                 pathCauses.paths(),
                 Finding.merge(all, firewall),
-                doubts,
+                lines,
                 deadPorts);
     }
 

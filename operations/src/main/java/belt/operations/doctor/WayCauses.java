@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /// @param nodes all examined nodes, of which one was its client from outside
 /// @param disturbed whether something else is wrong in the cluster that loses packets, and so explains what no rule does
 record WayCauses(ExaminedNode node, List<ExaminedNode> nodes, boolean disturbed) {
+    /// Stands in a line of what is not known for all nodes that have the same line.
+    static final String NODES = "{nodes}";
+
     /// @param unknown what could not be judged, a line each
     record Verdict(List<Finding> findings, List<String> unknown, List<DeadPort> deadPorts) {
         Verdict() {
@@ -232,8 +235,8 @@ record WayCauses(ExaminedNode node, List<ExaminedNode> nodes, boolean disturbed)
             verdict.unknown()
                     .add(
                             "the way out of containers on "
-                                    + node.name()
-                                    + ": it has no neighbour, router or name server that answers");
+                                    + NODES
+                                    + ", since no neighbour, router or name server answers");
         }
         List<Attempt> failing = judged.stream().filter(each -> Loss.of(each).isCertain()).toList();
         if (failing.isEmpty()) {
@@ -341,7 +344,13 @@ record WayCauses(ExaminedNode node, List<ExaminedNode> nodes, boolean disturbed)
                                 false)
                         .ifPresentOrElse(
                                 verdict.findings()::add,
-                                () -> verdict.unknown().add("names outside the cluster: " + seen));
+                                () ->
+                                        verdict.unknown()
+                                                .add(
+                                                        "names outside the cluster, since no name server answers "
+                                                                + NODES
+                                                                + ": "
+                                                                + each.to()));
             } else if (node.facts().differences().isEmpty()) {
                 String what =
                         each.answered() == 0

@@ -32,7 +32,10 @@ public record Ways(WayReport report, Map<Integer, Knock> operator, List<DropRule
         return operator.values().stream().anyMatch(each -> each != Knock.ACCEPTED)
                 || report.attempts().stream()
                         .anyMatch(each ->
-                                each.sent() == 0 || (failures(each) > 0 && !isOutOfReach(each)));
+                                each.sent() == 0
+                                        || (failures(each) > 0
+                                                && !isOutOfReach(each)
+                                                && !each.to().startsWith("127.")));
     }
 
     /// Whether its target did not answer the node itself either.

@@ -1,5 +1,7 @@
 package belt.operations.firewall;
 
+import belt.operations.plan.PlannedChange;
+import belt.operations.plan.PlannedChange.Action;
 import belt.provider.FirewallRule;
 import belt.provider.FirewallRule.Protocol;
 import belt.provider.FirewallRule.Source;
@@ -35,10 +37,10 @@ public record RuleChange(
         return added.isEmpty() && removed.isEmpty();
     }
 
-    /// As a line of a plan: `+ firewall aws  open 80/tcp, 53/udp to everybody`.
-    public String line() {
-        String sign = removed.isEmpty() ? "+" : added.isEmpty() ? "-" : "~";
-        return sign + " firewall " + provider + "  " + words();
+    public PlannedChange planned() {
+        Action action =
+                removed.isEmpty() ? Action.CREATE : added.isEmpty() ? Action.REMOVE : Action.UPDATE;
+        return PlannedChange.of(action, "firewall", provider, words());
     }
 
     String words() {

@@ -164,7 +164,7 @@ public final class SiteRules {
 
     private void say(RuleChange change) {
         if (!change.isEmpty()) {
-            clusterContext.invocation().out().say(change.line());
+            clusterContext.invocation().out().say(change.planned().line());
         }
     }
 

@@ -8,7 +8,7 @@ import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.SpecDiff;
-import java.util.ArrayList;
+import belt.operations.plan.PlannedChange;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,7 +52,7 @@ public record Undo(HistoryEntry entry) {
     ///
     /// @throws BeltException.Conflict if the object was changed since
     /// @throws BeltException.Refused if it cannot be undone
-    public List<String> plan(ClusterClient client) {
+    public PlannedChange plan(ClusterClient client) {
         requireKept();
         Optional<JsonObject> now = present(client);
         if (!now.equals(Optional.ofNullable(entry.after()))) {
@@ -63,13 +63,14 @@ public record Undo(HistoryEntry entry) {
                     .withRemedy("belt history");
         }
         JsonObject before = entry.before();
+        String kind = what().replaceFirst(" .*", "");
+        String name = what().substring(kind.length()).strip();
         if (before == null) {
-            return List.of("- " + what());
+            return PlannedChange.remove(kind, name, "");
         }
-        var lines = new ArrayList<String>();
-        lines.add((now.isEmpty() ? "+ " : "~ ") + what());
-        now.ifPresent(after -> lines.addAll(SpecDiff.lines(after, before)));
-        return lines;
+        return now.map(after ->
+                        PlannedChange.update(kind, name, "").with(SpecDiff.lines(after, before)))
+                .orElse(PlannedChange.create(kind, name, ""));
     }
 
     private void requireKept() {

@@ -44,6 +44,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Makes, starts, stops and removes machines, and keeps inventory, journal and pinned keys in step. The caller holds the
 /// cluster's lock.
@@ -80,6 +81,13 @@ public final class MachineOperations {
         return clusterContext
                 .cluster()
                 .lock(command, clusterContext.invocation().environment().clock());
+    }
+
+    /// The same for work that a plan does too, without writing.
+    ///
+    /// @return null in a plan
+    public static @Nullable StateLock lockToWrite(ClusterContext clusterContext, String command) {
+        return clusterContext.invocation().planning() ? null : lock(clusterContext, command);
     }
 
     /// Makes machines, or finishes those that an earlier run left half made. What could not be made stays open for `belt

@@ -9,6 +9,7 @@ import belt.operations.api.Apis;
 import belt.operations.api.SpecDiff;
 import belt.operations.file.Compose;
 import belt.operations.invocation.Invocation;
+import belt.operations.plan.PlannedChange;
 import belt.operations.relocation.Forecast;
 import belt.operations.relocation.Relocation;
 import belt.operations.stack.LiveStack;
@@ -24,10 +25,11 @@ import java.util.Map;
 ///
 /// @param stack the steps for networks and services
 /// @param nodes settings of nodes that differ, by host name
-/// @param nodeLines what differs there, a line each
-public record ObjectPlan(StackPlan stack, Map<String, JsonObject> nodes, List<String> nodeLines) {
+/// @param nodeChanges what differs there, a line each
+public record ObjectPlan(
+        StackPlan stack, Map<String, JsonObject> nodes, List<PlannedChange> nodeChanges) {
     public ObjectPlan {
-        nodeLines = List.copyOf(nodeLines);
+        nodeChanges = List.copyOf(nodeChanges);
     }
 
     /// Compares them with a cluster. Nodes that it does not have are named and left out.
@@ -41,27 +43,26 @@ public record ObjectPlan(StackPlan stack, Map<String, JsonObject> nodes, List<St
                         objects.services());
         StackPlan stack = StackPlan.of(spec, LiveStack.of(client), StackPlan.Leftovers.KEEP);
         var nodes = new LinkedHashMap<String, JsonObject>();
-        var lines = new ArrayList<String>();
+        var changes = new ArrayList<PlannedChange>();
         objects.nodes()
                 .forEach((name, wanted) -> {
                     NodeSummary node;
                     try {
                         node = client.requireNode(name);
                     } catch (BeltException.NotFound _) {
-                        lines.add("= node " + name + "  is not in this cluster: left out");
+                        changes.add(
+                                PlannedChange.keep(
+                                        "node", name, "is not in this cluster: left out"));
                         return;
                     }
                     List<String> differences =
                             SpecDiff.lines(node.spec(), over(node.spec(), wanted));
-                    if (differences.isEmpty()) {
-                        lines.add("= node " + name);
-                    } else {
+                    changes.add(PlannedChange.ofFields("node", name, differences));
+                    if (!differences.isEmpty()) {
                         nodes.put(name, wanted);
-                        lines.add("~ node " + name);
-                        lines.addAll(differences);
                     }
                 });
-        return new ObjectPlan(stack, nodes, lines);
+        return new ObjectPlan(stack, nodes, changes);
     }
 
     private static JsonObject over(JsonObject spec, JsonObject wanted) {
@@ -85,14 +86,9 @@ public record ObjectPlan(StackPlan stack, Map<String, JsonObject> nodes, List<St
         return forecast.result();
     }
 
-    /// Whether anything differs.
-    public boolean changes() {
-        return stack.changes() || !nodes.isEmpty();
-    }
-
-    public List<String> lines() {
-        var all = new ArrayList<>(stack.lines());
-        all.addAll(nodeLines);
+    public List<PlannedChange> planned() {
+        var all = new ArrayList<>(stack.planned());
+        all.addAll(nodeChanges);
         return all;
     }
 

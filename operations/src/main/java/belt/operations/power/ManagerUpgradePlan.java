@@ -4,6 +4,7 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.plan.PlannedChange;
 import belt.operations.power.ResizePlan.Change;
 import belt.operations.relocation.Forecast;
 import belt.operations.relocation.Relocation;
@@ -53,7 +54,7 @@ public record ManagerUpgradePlan(
             return change != null || !update.isEmpty();
         }
 
-        String line() {
+        PlannedChange planned() {
             var parts = new ArrayList<String>();
             if (interrupted()) {
                 parts.add("finish an interrupted upgrade");
@@ -67,7 +68,7 @@ public record ManagerUpgradePlan(
             if (machine.state() == MachineState.STOPPED) {
                 parts.add("is stopped now");
             }
-            return "~ manager " + machine.name() + "  " + String.join(", ", parts);
+            return PlannedChange.update("manager", machine.name(), String.join(", ", parts));
         }
     }
 
@@ -222,10 +223,11 @@ public record ManagerUpgradePlan(
     }
 
     /// The plan, a line a manager.
-    public List<String> lines() {
+    public List<PlannedChange> planned() {
         return Stream.concat(
-                        steps.stream().map(Step::line),
-                        current.stream().map(name -> "= manager " + name + "  is up to date"))
+                        steps.stream().map(Step::planned),
+                        current.stream()
+                                .map(name -> PlannedChange.keep("manager", name, "is up to date")))
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.plan.PlannedChange;
 import belt.operations.power.PackageUpgrades.Newer;
 import belt.operations.relocation.Forecast;
 import belt.operations.relocation.Relocation;
@@ -70,7 +71,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             return !update.isEmpty() || interrupts() || restarting();
         }
 
-        private String line() {
+        private PlannedChange planned() {
             var parts = new ArrayList<String>();
             if (interrupted() || restarting()) {
                 parts.add("finish an interrupted upgrade");
@@ -87,7 +88,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             if (reboot || newer.reboot()) {
                 parts.add("reboot");
             }
-            return "~ node " + machine.name() + "  " + String.join(", ", parts);
+            return PlannedChange.update("node", machine.name(), String.join(", ", parts));
         }
     }
 
@@ -214,10 +215,11 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
     }
 
     /// The plan, a line a node.
-    public List<String> lines() {
+    public List<PlannedChange> planned() {
         return Stream.concat(
-                        steps.stream().map(Step::line),
-                        current.stream().map(name -> "= node " + name + "  is up to date"))
+                        steps.stream().map(Step::planned),
+                        current.stream()
+                                .map(name -> PlannedChange.keep("node", name, "is up to date")))
                 .toList();
     }
 

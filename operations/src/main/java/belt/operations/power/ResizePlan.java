@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.Providers;
 import belt.operations.machine.MachineOperations;
+import belt.operations.plan.PlannedChange;
 import belt.provider.Capability;
 import belt.provider.CreateRequest;
 import belt.provider.Machine;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Which machines get another size, and the consequences. Nothing is changed yet.
@@ -138,20 +140,26 @@ public record ResizePlan(List<Change> changes, List<Machine> same) {
                 .collect(Collectors.toSet());
     }
 
-    public List<String> lines() {
-        var lines = new ArrayList<String>();
-        changes.forEach(change ->
-                lines.add(
-                        "~ machine "
-                                + change.machine().name()
-                                + "  "
-                                + change.machine().size()
-                                + " → "
-                                + change.size().text()
-                                + (change.down() ? "  stops for it and starts again" : "")));
-        same.forEach(machine ->
-                lines.add("= machine " + machine.name() + "  is " + machine.size() + " already"));
-        return lines;
+    public List<PlannedChange> planned() {
+        return Stream.concat(
+                        changes.stream()
+                                .map(change ->
+                                        PlannedChange.update(
+                                                "machine",
+                                                change.machine().name(),
+                                                change.machine().size()
+                                                        + " → "
+                                                        + change.size().text()
+                                                        + (change.down()
+                                                                ? "  stops for it and starts again"
+                                                                : ""))),
+                        same.stream()
+                                .map(machine ->
+                                        PlannedChange.keep(
+                                                "machine",
+                                                machine.name(),
+                                                "is " + machine.size() + " already")))
+                .toList();
     }
 
     /// What all of it costs more, negative for less; empty if a provider does not say.

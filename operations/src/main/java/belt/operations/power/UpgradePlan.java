@@ -1,6 +1,7 @@
 package belt.operations.power;
 
 import belt.client.NodeSummary;
+import belt.operations.plan.PlannedChange;
 import belt.operations.relocation.Relocation;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,8 +21,8 @@ public record UpgradePlan(
         Relocation byDrain,
         NodeUpgradePlan.Scope scope,
         int batch) {
-    public List<String> lines() {
-        return Stream.concat(managers.lines().stream(), inPlace.lines().stream()).toList();
+    public List<PlannedChange> planned() {
+        return Stream.concat(managers.planned().stream(), inPlace.planned().stream()).toList();
     }
 
     /// How many nodes it changes.

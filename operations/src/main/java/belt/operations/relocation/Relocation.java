@@ -3,8 +3,10 @@ package belt.operations.relocation;
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
 import belt.operations.invocation.Risks;
+import belt.operations.plan.PlannedChange;
 import belt.operations.service.ServiceProblem;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,14 +24,15 @@ public record Relocation(List<Data> data, List<Stranded> stranded, String doubt)
 
     /// Data that a service has on a node and will not have elsewhere.
     public record Data(LocalMount mount, String service, String node) {
-        private String line() {
-            return "~ "
-                    + mount.text()
-                    + "  stays behind on "
-                    + node
-                    + ": service "
-                    + service
-                    + " goes on without its content";
+        private PlannedChange planned() {
+            return PlannedChange.update(
+                    mount.type(),
+                    mount.source(),
+                    "stays behind on "
+                            + node
+                            + ": service "
+                            + service
+                            + " goes on without its content");
         }
 
         private String text() {
@@ -50,16 +53,15 @@ public record Relocation(List<Data> data, List<Stranded> stranded, String doubt)
             String reason,
             boolean pinned,
             List<LocalMount> mounts) {
-        private String line() {
-            return (tasks.isEmpty() ? "~ service " + service : "~ task " + Risks.named(tasks))
-                    + "  no other place than "
-                    + node
-                    + " ("
-                    + reason
-                    + ")"
-                    + mounts.stream()
+        private PlannedChange planned() {
+            String with =
+                    mounts.stream()
                             .map(each -> ", with " + each.text())
                             .collect(Collectors.joining());
+            return PlannedChange.update(
+                    tasks.isEmpty() ? "service" : "task",
+                    tasks.isEmpty() ? service : Risks.named(tasks),
+                    "no other place than " + node + " (" + reason + ")" + with);
         }
 
         /// The fact, for a message.
@@ -85,11 +87,12 @@ public record Relocation(List<Data> data, List<Stranded> stranded, String doubt)
                         + ")");
     }
 
-    /// The lines of a plan.
-    public List<String> lines() {
+    public List<PlannedChange> planned() {
+        Comparator<PlannedChange> order =
+                Comparator.comparing(PlannedChange::line, NaturalOrder.INSTANCE);
         return Stream.concat(
-                        data.stream().map(Data::line).sorted(NaturalOrder.INSTANCE),
-                        stranded.stream().map(Stranded::line).sorted(NaturalOrder.INSTANCE))
+                        data.stream().map(Data::planned).sorted(order),
+                        stranded.stream().map(Stranded::planned).sorted(order))
                 .toList();
     }
 

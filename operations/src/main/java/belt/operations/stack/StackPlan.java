@@ -6,6 +6,7 @@ import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.client.SharedFile.Kind;
 import belt.operations.api.SpecDiff;
+import belt.operations.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,7 +62,7 @@ public record StackPlan(String stack, List<StackStep> steps) {
                 steps.add(
                         goes(leftovers, service.labels(), true)
                                 ? new StackStep.RemoveService(service.id(), service.name())
-                                : stays("service " + service.name(), leftovers));
+                                : stays(service.name(), leftovers));
             }
         }
         wanted.networks().forEach((name, body) -> steps.add(network(name, body, live, leftovers)));
@@ -94,7 +95,7 @@ public record StackPlan(String stack, List<StackStep> steps) {
             differences.add("enable_ipv6: true");
         }
         return differences.isEmpty()
-                ? new StackStep.Keep("network " + name)
+                ? new StackStep.Keep("network", name, "")
                 : new StackStep.UnlikeNetwork(name, differences);
     }
 
@@ -156,10 +157,11 @@ public record StackPlan(String stack, List<StackStep> steps) {
         };
     }
 
-    private static StackStep stays(String what, Leftovers leftovers) {
+    private static StackStep stays(String service, Leftovers leftovers) {
         return new StackStep.Keep(
-                what
-                        + "  stays: not in the file"
+                "service",
+                service,
+                "stays: not in the file"
                         + (leftovers == Leftovers.KEEP ? ", and --prune would remove it" : ""));
     }
 
@@ -181,7 +183,7 @@ public record StackPlan(String stack, List<StackStep> steps) {
         labels.keySet().removeIf(label -> label.startsWith("belt.yaml."));
         boolean relabelled = !labels.equals(spec.textMap("Labels"));
         if (file.kind() == Kind.CONFIG && !relabelled) {
-            return new StackStep.Keep("config " + file.name()); // its content was compared
+            return new StackStep.Keep("config", file.name(), ""); // its content was compared
         }
         return new StackStep.RepeatFile(file, kept(spec, file.labels()), relabelled);
     }
@@ -218,7 +220,7 @@ public record StackPlan(String stack, List<StackStep> steps) {
                                     NormalizedSpec.of(before.spec(), networks),
                                     NormalizedSpec.of(spec, networks));
                     if (differences.isEmpty()) {
-                        then.add(new StackStep.Keep("service " + name));
+                        then.add(new StackStep.Keep("service", name, ""));
                         return;
                     }
                     Set<String> given = new HashSet<>(StackChecks.ports(before.spec()));
@@ -306,7 +308,7 @@ public record StackPlan(String stack, List<StackStep> steps) {
         return steps.stream().anyMatch(StackStep::changes);
     }
 
-    public List<String> lines() {
-        return steps.stream().flatMap(step -> step.lines().stream()).toList();
+    public List<PlannedChange> planned() {
+        return steps.stream().map(StackStep::planned).toList();
     }
 }

@@ -5,41 +5,37 @@ import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.client.SharedFile.Kind;
-import java.util.ArrayList;
+import belt.operations.plan.PlannedChange;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// One object of a stack and what becomes of it.
 public sealed interface StackStep {
-    /// The lines of a plan: `+`, `~`, `-` or `=`, what and which; below it what exactly differs.
-    List<String> lines();
+    PlannedChange planned();
 
     /// Whether something visible changes.
     default boolean changes() {
-        return !lines().getFirst().startsWith("=");
+        return planned().changes();
     }
 
     record CreateNetwork(String name, JsonObject body) implements StackStep {
         @Override
-        public List<String> lines() {
-            String subnets =
-                    String.join(
-                            ", ",
-                            body.objects("IPAM", "Config").stream()
-                                    .map(pool -> pool.text("Subnet"))
-                                    .toList());
-            return List.of(
-                    "+ network "
-                            + name
-                            + "  "
-                            + body.text("Driver")
-                            + (subnets.isEmpty() ? "" : ", " + subnets));
+        public PlannedChange planned() {
+            Stream<String> subnets =
+                    body.objects("IPAM", "Config").stream().map(pool -> pool.text("Subnet"));
+            return PlannedChange.create(
+                    "network",
+                    name,
+                    Stream.concat(Stream.of(body.text("Driver")), subnets)
+                            .collect(Collectors.joining(", ")));
         }
     }
 
     record CreateFile(Kind kind, String name, JsonObject spec) implements StackStep {
         @Override
-        public List<String> lines() {
-            return List.of("+ " + kind.word() + " " + name);
+        public PlannedChange planned() {
+            return PlannedChange.create(kind.word(), name, "");
         }
     }
 
@@ -48,21 +44,22 @@ public sealed interface StackStep {
     /// @param relabelled whether the labels differ
     record RepeatFile(SharedFile live, JsonObject spec, boolean relabelled) implements StackStep {
         @Override
-        public List<String> lines() {
-            String what = live.kind().word() + " " + live.name();
-            return List.of(relabelled ? "~ " + what + "  labels" : "= " + what);
+        public PlannedChange planned() {
+            return relabelled
+                    ? PlannedChange.update(live.kind().word(), live.name(), "labels")
+                    : PlannedChange.keep(live.kind().word(), live.name(), "");
         }
     }
 
     record CreateService(String name, JsonObject spec) implements StackStep {
         @Override
-        public List<String> lines() {
-            var text = new StringBuilder("+ service " + name + "  ");
-            text.append(spec.text("Labels", StackSpec.IMAGE_LABEL))
-                    .append(", ")
-                    .append(ServiceSummary.describeMode(spec));
+        public PlannedChange planned() {
+            var text =
+                    new StringBuilder(spec.text("Labels", StackSpec.IMAGE_LABEL))
+                            .append(", ")
+                            .append(ServiceSummary.describeMode(spec));
             PublishedPort.in(spec).forEach(port -> text.append(", ").append(port));
-            return List.of(text.toString());
+            return PlannedChange.create("service", name, text.toString());
         }
     }
 
@@ -74,32 +71,29 @@ public sealed interface StackStep {
         }
 
         @Override
-        public List<String> lines() {
-            var lines = new ArrayList<String>();
-            lines.add("~ service " + name);
-            lines.addAll(differences);
-            return lines;
+        public PlannedChange planned() {
+            return PlannedChange.update("service", name, "").with(differences);
         }
     }
 
     record RemoveService(String id, String name) implements StackStep {
         @Override
-        public List<String> lines() {
-            return List.of("- service " + name);
+        public PlannedChange planned() {
+            return PlannedChange.remove("service", name, "");
         }
     }
 
     record RemoveFile(Kind kind, String id, String name) implements StackStep {
         @Override
-        public List<String> lines() {
-            return List.of("- " + kind.word() + " " + name);
+        public PlannedChange planned() {
+            return PlannedChange.remove(kind.word(), name, "");
         }
     }
 
     record RemoveNetwork(String id, String name) implements StackStep {
         @Override
-        public List<String> lines() {
-            return List.of("- network " + name);
+        public PlannedChange planned() {
+            return PlannedChange.remove("network", name, "");
         }
     }
 
@@ -108,8 +102,8 @@ public sealed interface StackStep {
     /// @param differences `internal: true`, as the file has it
     record UnlikeNetwork(String name, List<String> differences) implements StackStep {
         @Override
-        public List<String> lines() {
-            return List.of("= network " + name, "    " + difference());
+        public PlannedChange planned() {
+            return PlannedChange.keep("network", name, "").with(List.of(difference()));
         }
 
         /// The difference and the remedy.
@@ -121,10 +115,10 @@ public sealed interface StackStep {
     }
 
     /// Something that stays as it is.
-    record Keep(String line) implements StackStep {
+    record Keep(String kind, String name, String why) implements StackStep {
         @Override
-        public List<String> lines() {
-            return List.of("= " + line);
+        public PlannedChange planned() {
+            return PlannedChange.keep(kind, name, why);
         }
     }
 }

@@ -3,9 +3,11 @@ package belt.operations.up;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.file.ClusterFile;
+import belt.operations.plan.PlannedChange;
 import belt.operations.stack.StackPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The differences between a cluster's file, with the compose files that it names, and the current state.
 ///
@@ -13,7 +15,7 @@ import java.util.List;
 /// @param steps the steps from there to what the file asks for
 /// @param stacks the same for the compose files
 /// @param stacksFirst whether a service of the file gets a port that one of a stack releases
-/// @param waiting services that match the file and do not run yet, a line each
+/// @param waiting services that match the file and do not run yet
 /// @param whole whether this is all; else the rest shows once the steps are done
 /// @param risks what the steps put at risk
 public record Comparison(
@@ -21,7 +23,7 @@ public record Comparison(
         List<UpStep> steps,
         List<StackPlan> stacks,
         boolean stacksFirst,
-        List<String> waiting,
+        List<PlannedChange> waiting,
         boolean whole,
         UpRisks risks) {
     public Comparison {
@@ -84,22 +86,24 @@ public record Comparison(
                 UpRisks.NONE);
     }
 
-    private static List<String> waiting(List<String> services, CurrentState currentState) {
-        var lines = new ArrayList<String>();
+    private static List<PlannedChange> waiting(List<String> services, CurrentState currentState) {
+        var changes = new ArrayList<PlannedChange>();
         for (String name : services) {
             CurrentState.PresentService service = currentState.services().get(name);
             if (service != null && service.running() < service.desired()) {
-                lines.add(
-                        "~ service  "
-                                + name
-                                + "  wait: "
-                                + service.running()
-                                + " of "
-                                + service.desired()
-                                + " tasks run");
+                changes.add(
+                        PlannedChange.update(
+                                        "service",
+                                        name,
+                                        "wait: "
+                                                + service.running()
+                                                + " of "
+                                                + service.desired()
+                                                + " tasks run")
+                                .aligned());
             }
         }
-        return lines;
+        return changes;
     }
 
     /// Whether everything is as the files say, though it may not run yet.
@@ -107,10 +111,10 @@ public record Comparison(
         return steps.isEmpty() && stacks.stream().noneMatch(StackPlan::changes);
     }
 
-    /// The changes, in the form of a plan's lines.
-    public List<String> lines() {
-        var lines = new ArrayList<>(steps.stream().map(UpStep::line).toList());
-        lines.addAll(ComposePart.lines(stacks));
-        return lines;
+    public List<PlannedChange> planned() {
+        return Stream.concat(
+                        steps.stream().map(UpStep::planned), ComposePart.planned(stacks).stream())
+                .map(PlannedChange::aligned)
+                .toList();
     }
 }

@@ -13,6 +13,7 @@ import belt.operations.file.ClusterFile;
 import belt.operations.file.Compose;
 import belt.operations.file.FileProblem;
 import belt.operations.invocation.Invocation;
+import belt.operations.plan.PlannedChange;
 import belt.operations.stack.Images;
 import belt.operations.stack.LiveStack;
 import belt.operations.stack.RegistryLogins;
@@ -239,20 +240,11 @@ public final class ComposePart {
         }
     }
 
-    /// The lines of a plan as `up` writes them. Of unchanged objects, only those that the files do not name are listed.
-    public static List<String> lines(List<StackPlan> plans) {
+    /// What changes, and what stays for a reason.
+    static List<PlannedChange> planned(List<StackPlan> plans) {
         return plans.stream()
-                .flatMap(plan -> plan.steps().stream())
-                .filter(step -> step.changes() || step.lines().getFirst().contains("  stays"))
-                .flatMap(step -> step.lines().stream())
-                .map(ComposePart::aligned)
+                .flatMap(plan -> plan.planned().stream())
+                .filter(each -> each.changes() || !each.detail().isEmpty())
                 .toList();
-    }
-
-    private static String aligned(String line) {
-        String[] words = line.split(" ", 3);
-        return line.startsWith(" ") || words.length < 3
-                ? line
-                : "%s %-8s %s".formatted(words[0], words[1], words[2]);
     }
 }

@@ -96,7 +96,7 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
             if (!kept.isSet(provider, Purpose.PUBLISHED, wanted)) {
                 RuleChange change = kept.set(provider, Purpose.PUBLISHED, wanted);
                 if (!change.isEmpty()) {
-                    clusterContext.invocation().out().say(change.line());
+                    clusterContext.invocation().out().say(change.planned().line());
                 }
             }
         }

@@ -2,6 +2,7 @@ package belt.operations.up;
 
 import belt.core.NaturalOrder;
 import belt.operations.file.ClusterFile;
+import belt.operations.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,23 +12,23 @@ import java.util.stream.Collectors;
 
 /// Objects in the cluster that the file does not name and `up` did not make: they are shown and left unchanged.
 public final class UnmanagedObjects {
-    private static final String FOREIGN = "  stays: not from this file";
+    private static final String FOREIGN = "stays: not from this file";
 
     private UnmanagedObjects() {}
 
     /// A line each, in the form of a plan's lines.
-    public static List<String> lines(ClusterFile file, CurrentState currentState) {
-        var lines = new ArrayList<String>();
+    public static List<PlannedChange> planned(ClusterFile file, CurrentState currentState) {
+        var kept = new ArrayList<PlannedChange>();
         currentState.machines().keySet().stream()
                 .filter(name -> !file.names().contains(name) && !currentState.made().contains(name))
                 .sorted(NaturalOrder.INSTANCE)
-                .forEach(name -> lines.add("= machine  " + name + FOREIGN));
+                .forEach(name -> kept.add(PlannedChange.keep("machine", name, FOREIGN)));
         for (ClusterFile.Machines group : file.machines()) {
             for (String name : group.names()) {
                 CurrentState.PresentNode node = currentState.nodes().get(name);
                 List<String> words = node == null ? List.of() : words(group, node);
                 if (!words.isEmpty()) {
-                    lines.add("= node     " + name + "  keeps " + String.join(", ", words));
+                    kept.add(PlannedChange.keep("node", name, "keeps " + String.join(", ", words)));
                 }
             }
         }
@@ -38,15 +39,17 @@ public final class UnmanagedObjects {
                 .forEach((name, service) -> {
                     ClusterFile.Service spec = specified.get(name);
                     if (spec == null && !service.ours()) {
-                        lines.add("= service  " + name + FOREIGN);
+                        kept.add(PlannedChange.keep("service", name, FOREIGN));
                     } else if (spec != null) {
                         List<String> words = ServiceMerge.of(service.live(), spec).foreign();
                         if (!words.isEmpty()) {
-                            lines.add("= service  " + name + "  keeps " + String.join(", ", words));
+                            kept.add(
+                                    PlannedChange.keep(
+                                            "service", name, "keeps " + String.join(", ", words)));
                         }
                     }
                 });
-        return lines;
+        return kept.stream().map(PlannedChange::aligned).toList();
     }
 
     private static List<String> words(ClusterFile.Machines group, CurrentState.PresentNode node) {

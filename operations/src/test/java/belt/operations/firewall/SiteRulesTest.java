@@ -136,7 +136,7 @@ class SiteRulesTest {
         String first = address("a");
         world.place("a", "aws/us-east-1", "198.51.100.99");
         assertThat(rules().plan(Set.of(), Set.of()))
-                .extracting(RuleChange::line)
+                .extracting(each -> each.planned().line())
                 .containsExactly(
                         "~ firewall digitalocean  open 2376/tcp, 2378/tcp to 198.51.100.99/32;"
                                 + " close 2376/tcp, 2378/tcp to "

@@ -40,7 +40,7 @@ class MonitorRulesTest {
         for (RuleChange change : changes) {
             new KeptRules(world.context).apply(change);
         }
-        return changes.stream().map(RuleChange::line).toList();
+        return changes.stream().map(each -> each.planned().line()).toList();
     }
 
     @Test

@@ -12,6 +12,7 @@ import belt.core.BeltException;
 import belt.operations.compose.ComposeReader;
 import belt.operations.compose.SilentEnvironment;
 import belt.operations.invocation.Environment;
+import belt.operations.plan.PlannedChange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,7 +125,7 @@ class StackPlanTest {
     }
 
     private static List<String> plan(StackSpec wanted, LiveStack live) {
-        return StackPlan.of(wanted, live, StackPlan.Leftovers.KEEP).lines();
+        return PlannedChange.lines(StackPlan.of(wanted, live, StackPlan.Leftovers.KEEP).planned());
     }
 
     @Test
@@ -142,7 +143,7 @@ class StackPlanTest {
     void findsNothingToDoTheSecondTime() {
         StackPlan plan =
                 StackPlan.of(wanted(SHOP), deployed(wanted(SHOP)), StackPlan.Leftovers.KEEP);
-        assertThat(plan.lines())
+        assertThat(PlannedChange.lines(plan.planned()))
                 .containsExactly(
                         "= network shop_default",
                         "= secret shop_pw",
@@ -185,10 +186,11 @@ class StackPlanTest {
                                         StackPlan.Leftovers.KEEP)
                                 .steps()
                                 .getFirst()
+                                .planned()
                                 .lines())
                 .containsExactly(
                         "= network shop_back",
-                        "    the file says internal: true, enable_ipv6: true, and a network does not change: remove the"
+                        "  the file says internal: true, enable_ipv6: true, and a network does not change: remove the"
                                 + " stack, or name another network");
     }
 
@@ -201,9 +203,15 @@ class StackPlanTest {
         assertThat(plan(wanted(less), live))
                 .contains(
                         "= service shop_migrate  stays: not in the file, and --prune would remove it");
-        assertThat(StackPlan.of(wanted(less), live, StackPlan.Leftovers.PRUNE).lines())
+        assertThat(
+                        PlannedChange.lines(
+                                StackPlan.of(wanted(less), live, StackPlan.Leftovers.PRUNE)
+                                        .planned()))
                 .contains("- service shop_migrate");
-        assertThat(StackPlan.of(wanted(less), live, StackPlan.Leftovers.REMOVE_OWN).lines())
+        assertThat(
+                        PlannedChange.lines(
+                                StackPlan.of(wanted(less), live, StackPlan.Leftovers.REMOVE_OWN)
+                                        .planned()))
                 .contains("= service shop_migrate  stays: not in the file");
     }
 
@@ -221,7 +229,7 @@ class StackPlanTest {
         LiveStack live = deployed(marked);
         assertThat(plan(wanted(SHOP), live)).allMatch(line -> line.startsWith("= "));
         assertThat(StackPlan.abandoned(live, "shop")).isEmpty();
-        assertThat(StackPlan.abandoned(live, "").getFirst().lines())
+        assertThat(PlannedChange.lines(StackPlan.abandoned(live, "").getFirst().planned()))
                 .containsExactly(
                         "- service shop_web", "- service shop_migrate", "- network shop_default");
     }
@@ -237,7 +245,10 @@ class StackPlanTest {
                                         "services: {web: {image: hello, networks: [new]}}\nnetworks: {new: }"),
                                 deployed(old),
                                 StackPlan.Leftovers.REMOVE_OWN)
-                        .lines();
+                        .planned()
+                        .stream()
+                        .flatMap(each -> each.lines().stream())
+                        .toList();
         assertThat(lines)
                 .contains("= service shop_migrate  stays: not in the file")
                 .noneMatch(line -> line.startsWith("-"));

@@ -55,7 +55,7 @@ class FileRulesTest {
     }
 
     private static List<String> lines(List<UpStep> steps) {
-        return steps.stream().map(UpStep::line).toList();
+        return steps.stream().map(step -> step.planned().aligned().line()).toList();
     }
 
     /// @return the plan's lines

@@ -7,6 +7,7 @@ import belt.client.ServiceDraft;
 import belt.core.BeltException;
 import belt.operations.file.ClusterFile;
 import belt.operations.file.ClusterFileReader;
+import belt.operations.plan.PlannedChange;
 import belt.provider.Machine;
 import belt.provider.MachineSize;
 import belt.provider.MachineState;
@@ -75,7 +76,7 @@ class UpPlannerTest {
     }
 
     private static List<String> lines(List<UpStep> steps) {
-        return steps.stream().map(UpStep::line).toList();
+        return steps.stream().map(step -> step.planned().aligned().line()).toList();
     }
 
     @Test
@@ -235,7 +236,7 @@ class UpPlannerTest {
                         nodes,
                         services);
         assertThat(UpPlanner.plan(file, seen)).isEmpty();
-        assertThat(UnmanagedObjects.lines(file, seen))
+        assertThat(PlannedChange.lines(UnmanagedObjects.planned(file, seen)))
                 .containsExactly(
                         "= machine  extra  stays: not from this file",
                         "= node     w1  keeps role manager, availability drain, labels {kept=yes}",

@@ -2,7 +2,7 @@ package belt.cli.command.account;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -13,6 +13,7 @@ import belt.operations.credential.AccountFile;
 import belt.operations.credential.AccountProblem;
 import belt.operations.credential.NamedAccount;
 import belt.operations.credential.SecretSource;
+import belt.operations.plan.PlannedChange;
 import belt.provider.Account;
 import belt.provider.ProviderOption;
 import belt.provider.ProviderType;
@@ -65,21 +66,21 @@ final class AccountAdd implements Command {
                             .settled(call.io().environment()));
         }
         var account = new NamedAccount(call.argument(0), type.name(), secrets);
-        if (call.planning()) {
-            call.out().plan("+ account " + account.name() + "  " + type.name());
-            return Exit.DONE;
-        }
-        if (!call.has(noCheck)) {
-            Account known = new AccountTrial(call).check(account);
-            call.out()
-                    .say(
-                            "the provider knows it"
-                                    + (known.id().isEmpty() ? "" : " as " + known.id()));
-        }
-        AccountFile.of(call.io().environment()).add(account);
-        call.out().result(Result.of("account", account.name(), "created"));
-        call.out().next("belt cluster update account=" + account.name());
-        return Exit.DONE;
+        return Execution.of(call, PlannedChange.create("account", account.name(), type.name()))
+                .run(() -> {
+                    if (!call.has(noCheck)) {
+                        Account known = new AccountTrial(call).check(account);
+                        call.out()
+                                .say(
+                                        "the provider knows it"
+                                                + (known.id().isEmpty()
+                                                        ? ""
+                                                        : " as " + known.id()));
+                    }
+                    AccountFile.of(call.io().environment()).add(account);
+                    call.out().result(Result.of("account", account.name(), "created"));
+                    call.out().next("belt cluster update account=" + account.name());
+                });
     }
 
     private static List<String> secrets(ProviderType type) {

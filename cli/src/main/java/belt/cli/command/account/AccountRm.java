@@ -2,10 +2,11 @@ package belt.cli.command.account;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.operations.credential.AccountFile;
+import belt.operations.plan.PlannedChange;
 
 /// `belt account rm`.
 final class AccountRm implements Command {
@@ -17,17 +18,16 @@ final class AccountRm implements Command {
     }
 
     @Override
-    public int run(Call call) {
+    public int run(Call call) throws InterruptedException {
         AccountFile file = AccountFile.of(call.io().environment());
         call.arguments().forEach(file::require);
-        for (String name : call.arguments()) {
-            if (call.planning()) {
-                call.out().plan("- account " + name);
-            } else {
-                file.remove(name);
-                call.out().result(Result.of("account", name, "removed"), name);
-            }
-        }
-        return Exit.DONE;
+        return Execution.of(
+                        call, call.arguments(), name -> PlannedChange.remove("account", name, ""))
+                .run(() -> {
+                    for (String name : call.arguments()) {
+                        file.remove(name);
+                        call.out().result(Result.of("account", name, "removed"), name);
+                    }
+                });
     }
 }

@@ -2,7 +2,7 @@ package belt.cli.command.bench;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.View;
@@ -17,8 +17,11 @@ import belt.operations.bench.BenchResult;
 import belt.operations.bench.ClusterBench;
 import belt.operations.bench.Measure;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.plan.PlannedChange;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 
 /// `belt bench run`.
@@ -43,27 +46,36 @@ final class BenchRun implements Command {
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         boolean kill = call.has(failOver);
-        if (call.planning()) {
-            call.out().plan("+ service belt-bench  idle processes, removed afterwards");
-            if (kill) {
-                call.out().plan("~ leader  beltd is killed and starts again");
-            }
-            return Exit.DONE;
-        }
+        var changes =
+                new ArrayList<>(
+                        List.of(
+                                PlannedChange.create(
+                                        "service",
+                                        "belt-bench",
+                                        "idle processes, removed afterwards")));
         if (kill) {
-            call.prompt().confirm("Kill beltd on the leader of " + call.cluster().name() + "?");
+            changes.add(PlannedChange.update("leader", "", "beltd is killed and starts again"));
         }
-        BenchResult result;
-        try (var _ = call.interrupts().during(call.again());
-                Apis apis = Apis.of(call.invocation(), call.cluster());
-                Progress progress = call.progress("bench")) {
-            result = new ClusterBench(clusterContext, apis, progress).run(kill);
-        }
-        if (call.find(save).isPresent()) {
-            write(call.io().path(call.find(save).get()), result);
-        }
-        call.out().list(view(), result.measures());
-        return Exit.DONE;
+        return Execution.of(call, changes)
+                .run(() -> {
+                    if (kill) {
+                        call.prompt()
+                                .confirm(
+                                        "Kill beltd on the leader of "
+                                                + call.cluster().name()
+                                                + "?");
+                    }
+                    BenchResult result;
+                    try (var _ = call.interrupts().during(call.again());
+                            Apis apis = Apis.of(call.invocation(), call.cluster());
+                            Progress progress = call.progress("bench")) {
+                        result = new ClusterBench(clusterContext, apis, progress).run(kill);
+                    }
+                    if (call.find(save).isPresent()) {
+                        write(call.io().path(call.find(save).get()), result);
+                    }
+                    call.out().list(view(), result.measures());
+                });
     }
 
     private static void write(Path file, BenchResult result) {

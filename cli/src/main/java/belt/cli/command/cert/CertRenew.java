@@ -2,7 +2,7 @@ package belt.cli.command.cert;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.Words;
@@ -11,13 +11,14 @@ import belt.operations.certificate.CertificateInspector;
 import belt.operations.certificate.CertificateStatus;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
-import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
 import belt.operations.node.NodeProvisioning;
+import belt.operations.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// `belt cert renew`.
 final class CertRenew implements Command {
@@ -41,47 +42,40 @@ final class CertRenew implements Command {
         boolean client =
                 bad.stream().anyMatch(each -> each.kind() == CertificateStatus.Kind.CLIENT);
         List<Machine> due = call.arguments().isEmpty() ? due(nodes, bad) : nodes;
-        if (call.planning()) {
-            if (client) {
-                call.out().plan("~ certificate operator  a new one");
-            }
-            due.forEach(node -> call.out().plan("~ certificate " + node.name() + "  a new one"));
-            return Exit.DONE;
-        }
-        if (!client && due.isEmpty()) {
-            call.out().nothingToDo();
-            return Exit.DONE;
-        }
-        if (!due.isEmpty()) {
-            call.prompt()
-                    .confirm(
-                            "Renew the certificates of "
-                                    + Words.count(due.size(), "node")
-                                    + " in "
-                                    + clusterContext.cluster().name()
-                                    + "?");
-        }
-        try (var _ = call.interrupts().during(call.again());
-                var _ = MachineOperations.lock(clusterContext, "cert renew");
-                Progress progress = call.progress("cert renew")) {
-            if (client) {
-                new ClusterKeys(clusterContext.cluster(), call.io().clock())
-                        .renewClientCertificate(System.getProperty("user.name", "operator"));
-            }
-            progress.expect(due.size());
-            OutcomeSummary.require(
-                    new NodeProvisioning(clusterContext, progress)
-                            .withFreshCertificates()
-                            .provision(due),
-                    "got no new certificate");
-        }
-        if (client) {
-            call.out().result(Result.of("certificate", "operator", "renewed"));
-            call.out().say("your own certificate is new");
-        }
-        due.forEach(node -> call.out().result(Result.of("certificate", node.name(), "renewed")));
-        call.out().next("belt cert verify");
-        return Exit.DONE;
+        List<String> renewed =
+                Stream.concat(
+                                Stream.of("operator").filter(_ -> client),
+                                due.stream().map(Machine::name))
+                        .toList();
+        return Execution.of(
+                        call,
+                        renewed,
+                        name -> PlannedChange.update("certificate", name, "a new one"))
+                .unlessUnchanged(call.out()::nothingToDo)
+                .checking(() -> confirm(call, due))
+                .locking(clusterContext, "cert renew")
+                .run(() -> {
+                    try (Progress progress = call.progress("cert renew")) {
+                        if (client) {
+                            new ClusterKeys(clusterContext.cluster(), call.io().clock())
+                                    .renewClientCertificate(
+                                            System.getProperty("user.name", "operator"));
+                        }
+                        progress.expect(due.size());
+                        OutcomeSummary.require(
+                                new NodeProvisioning(clusterContext, progress)
+                                        .withFreshCertificates()
+                                        .provision(due),
+                                "got no new certificate");
+                    }
+                    if (client) {
+                        call.out().result(Result.of("certificate", "operator", "renewed"));
+                        call.out().say("your own certificate is new");
+                    }
+                    due.forEach(node ->
+                            call.out().result(Result.of("certificate", node.name(), "renewed")));
+                    call.out().next("belt cert verify");
+                });
     }
 
     private static List<Machine> due(List<Machine> nodes, List<CertificateStatus> bad) {
@@ -91,5 +85,17 @@ final class CertRenew implements Command {
                         .map(CertificateStatus::owner)
                         .collect(Collectors.toSet());
         return nodes.stream().filter(node -> names.contains(node.name())).toList();
+    }
+
+    private static void confirm(Call call, List<Machine> due) {
+        if (!due.isEmpty()) {
+            call.prompt()
+                    .confirm(
+                            "Renew the certificates of "
+                                    + Words.count(due.size(), "node")
+                                    + " in "
+                                    + call.cluster().name()
+                                    + "?");
+        }
     }
 }

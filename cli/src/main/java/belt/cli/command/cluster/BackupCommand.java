@@ -2,13 +2,14 @@ package belt.cli.command.cluster;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.Words;
 import belt.operations.backup.BackupFile;
 import belt.operations.backup.ClusterBackup;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.plan.PlannedChange;
 import java.nio.file.Path;
 
 /// `belt cluster backup`.
@@ -33,21 +34,19 @@ final class BackupCommand implements Command {
                 call.arguments().isEmpty()
                         ? backup.usualFile()
                         : call.io().environment().path(call.argument(0));
-        if (call.planning()) {
-            call.out().plan("+ file " + file);
-            return Exit.DONE;
-        }
-        BackupFile.Summary summary = backup.save(file);
-        call.out()
-                .answer(
-                        Result.of("backup", file.toString())
-                                .with("nodes", summary.nodes())
-                                .with("services", summary.services()),
-                        file
-                                + ": "
-                                + Words.count(summary.nodes(), "node")
-                                + " and "
-                                + Words.count(summary.services(), "service"));
-        return Exit.DONE;
+        return Execution.of(call, PlannedChange.create("file", file.toString(), ""))
+                .run(() -> {
+                    BackupFile.Summary summary = backup.save(file);
+                    call.out()
+                            .answer(
+                                    Result.of("backup", file.toString())
+                                            .with("nodes", summary.nodes())
+                                            .with("services", summary.services()),
+                                    file
+                                            + ": "
+                                            + Words.count(summary.nodes(), "node")
+                                            + " and "
+                                            + Words.count(summary.services(), "service"));
+                });
     }
 }

@@ -2,11 +2,12 @@ package belt.cli.command.cluster;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.operations.cluster.Providers;
+import belt.operations.plan.PlannedChange;
 import belt.operations.state.Workspace;
 import belt.provider.ProviderType;
 import java.util.List;
@@ -37,22 +38,23 @@ final class ClusterNew implements Command {
     }
 
     @Override
-    public int run(Call call) {
+    public int run(Call call) throws InterruptedException {
         ProviderType type = Providers.require(call.get(driver), call.io().environment());
         String provider = type.name();
         var options = Defines.checked(type, call.get(define));
         String name = call.argument(0);
-        if (call.planning()) {
-            call.workspace().planned(name); // fails if it exists
-            call.out().plan("+ cluster " + name + "  provider " + provider);
-            return Exit.DONE;
-        }
-        boolean first = call.workspace().active().isEmpty();
-        call.workspace().create(name, provider, options);
-        call.out().result(Result.of("cluster", name, "created").with("provider", provider));
-        if (first) {
-            call.out().next("belt use " + name);
-        }
-        return Exit.DONE;
+        return Execution.of(call, PlannedChange.create("cluster", name, "provider " + provider))
+                .noting(() -> call.workspace().planned(name))
+                .run(() -> {
+                    boolean first = call.workspace().active().isEmpty();
+                    call.workspace().create(name, provider, options);
+                    call.out()
+                            .result(
+                                    Result.of("cluster", name, "created")
+                                            .with("provider", provider));
+                    if (first) {
+                        call.out().next("belt use " + name);
+                    }
+                });
     }
 }

@@ -2,7 +2,7 @@ package belt.cli.command.cluster;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -12,6 +12,7 @@ import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.machine.CreationOperations;
 import belt.operations.machine.MachineOperations;
+import belt.operations.plan.PlannedChange;
 import belt.operations.state.StateProblem;
 import belt.provider.Machine;
 import java.util.ArrayList;
@@ -47,21 +48,17 @@ final class ClusterRm implements Command {
             requireEmpty(clusterContext);
             contexts.add(clusterContext);
         }
-        if (call.planning()) {
-            contexts.forEach(clusterContext ->
-                    call.out().plan("- cluster " + clusterContext.cluster().name()));
-            return Exit.DONE;
-        }
-        String names =
-                String.join(", ", contexts.stream().map(each -> each.cluster().name()).toList());
-        call.prompt().confirm("Remove " + names + " with the keys and certificates?");
-        for (ClusterContext clusterContext : contexts) {
-            remove(call, clusterContext);
-            String name = clusterContext.cluster().name();
-            call.out().result(Result.of("cluster", name, "removed"), name);
-        }
-        call.workspace().removeIfEmpty();
-        return Exit.DONE;
+        List<String> names = contexts.stream().map(each -> each.cluster().name()).toList();
+        return Execution.of(call, names, name -> PlannedChange.remove("cluster", name, ""))
+                .asking("Remove " + String.join(", ", names) + " with the keys and certificates?")
+                .run(() -> {
+                    for (ClusterContext clusterContext : contexts) {
+                        remove(call, clusterContext);
+                        String name = clusterContext.cluster().name();
+                        call.out().result(Result.of("cluster", name, "removed"), name);
+                    }
+                    call.workspace().removeIfEmpty();
+                });
     }
 
     private static void requireEmpty(ClusterContext clusterContext) {

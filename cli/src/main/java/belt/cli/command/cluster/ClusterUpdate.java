@@ -2,10 +2,12 @@ package belt.cli.command.cluster;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.operations.cluster.Providers;
+import belt.operations.plan.PlannedChange;
 import belt.operations.state.ClusterConfig;
 import belt.operations.state.ClusterState;
 import belt.provider.ProviderType;
@@ -34,7 +36,7 @@ final class ClusterUpdate implements Command {
     }
 
     @Override
-    public int run(Call call) {
+    public int run(Call call) throws InterruptedException {
         ClusterState cluster = call.cluster();
         ClusterConfig old = cluster.config();
         ProviderType type =
@@ -43,24 +45,26 @@ final class ClusterUpdate implements Command {
         var words = new ArrayList<>(call.arguments());
         words.addAll(call.get(define));
         ClusterConfig changed = old.with(provider, Defines.checked(type, words));
-        List<String> diff = diff(old, changed);
-        diff.forEach(call.out()::plan);
+        List<PlannedChange> diff = diff(old, changed);
         call.out().expectResults();
         if (diff.isEmpty()) {
             call.out().say("nothing to do");
-        } else if (!call.planning()) {
-            try (var _ = cluster.lock("belt cluster update", call.io().clock())) {
-                cluster.save(changed);
-            }
+            return Exit.DONE;
         }
-        return Exit.DONE;
+        return Execution.of(call, diff)
+                .showing(call.out()::plan)
+                .run(() -> {
+                    try (var _ = cluster.lock("belt cluster update", call.io().clock())) {
+                        cluster.save(changed);
+                    }
+                });
     }
 
-    private static List<String> diff(ClusterConfig old, ClusterConfig changed) {
-        var lines = new ArrayList<String>();
+    private static List<PlannedChange> diff(ClusterConfig old, ClusterConfig changed) {
+        var changes = new ArrayList<PlannedChange>();
         if (!old.driver().equals(changed.driver())) {
-            lines.add("- driver: " + old.driver());
-            lines.add("+ driver: " + changed.driver());
+            changes.add(PlannedChange.remove("driver:", old.driver(), ""));
+            changes.add(PlannedChange.create("driver:", changed.driver(), ""));
         }
         var keys = new TreeSet<>(old.options().keySet());
         keys.addAll(changed.options().keySet());
@@ -68,12 +72,12 @@ final class ClusterUpdate implements Command {
             String before = old.options().get(key);
             String after = changed.options().get(key);
             if (before != null && !before.equals(after)) {
-                lines.add("- " + key + ": " + before);
+                changes.add(PlannedChange.remove(key + ":", before, ""));
             }
             if (after != null && !after.equals(before)) {
-                lines.add("+ " + key + ": " + after);
+                changes.add(PlannedChange.create(key + ":", after, ""));
             }
         }
-        return lines;
+        return changes;
     }
 }

@@ -2,7 +2,7 @@ package belt.cli.command.cluster;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.Words;
@@ -10,6 +10,7 @@ import belt.operations.api.NodeSelection;
 import belt.operations.backup.BackupFile;
 import belt.operations.backup.ClusterBackup;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.plan.PlannedChange;
 import belt.provider.Machine;
 import java.nio.file.Files;
 
@@ -48,22 +49,25 @@ final class RestoreCommand implements Command {
                         + Words.count(saved.services(), "service");
         var backups = new ClusterBackup(context);
         backups.checkRestore(machine);
-        if (call.planning()) {
-            if (!backups.checkOpens(backup)) {
-                call.out().say("the backup's passphrase will be asked for; it is not checked here");
-            }
-            call.out().plan("~ machine " + machine.name() + "  continues " + what);
-            return Exit.DONE;
-        }
-        String id = backups.restore(backup, machine);
-        context.cluster().activate(machine.name());
-        call.out().say(machine.name() + " is the active node now");
-        call.out()
-                .result(
-                        Result.of("node", machine.name(), "restored").with("id", id),
-                        machine.name() + " (" + id + ") continues " + what + ".");
-        call.out().next("belt join " + context.cluster().inventory().allBut(machine));
-        return Exit.DONE;
+        return Execution.of(
+                        call, PlannedChange.update("machine", machine.name(), "continues " + what))
+                .noting(() -> {
+                    if (!backups.checkOpens(backup)) {
+                        call.out()
+                                .say(
+                                        "the backup's passphrase will be asked for; it is not checked here");
+                    }
+                })
+                .run(() -> {
+                    String id = backups.restore(backup, machine);
+                    context.cluster().activate(machine.name());
+                    call.out().say(machine.name() + " is the active node now");
+                    call.out()
+                            .result(
+                                    Result.of("node", machine.name(), "restored").with("id", id),
+                                    machine.name() + " (" + id + ") continues " + what + ".");
+                    call.out().next("belt join " + context.cluster().inventory().allBut(machine));
+                });
     }
 
     private static boolean isFile(Call call, int argument) {

@@ -2,9 +2,11 @@ package belt.cli.command.cluster;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
+import belt.operations.plan.PlannedChange;
 
 /// `belt use`.
 final class Use implements Command {
@@ -21,18 +23,18 @@ final class Use implements Command {
     }
 
     @Override
-    public int run(Call call) {
+    public int run(Call call) throws InterruptedException {
         if (call.arguments().isEmpty()) {
             String name = call.cluster().name();
             call.out().answer(Result.of("cluster", name), name);
-        } else if (call.planning()) {
-            String name = call.workspace().require(call.argument(0)).name();
-            String before = call.workspace().active().orElse("none");
-            call.out().plan("~ cluster in use  " + before + " → " + name);
-        } else {
-            call.workspace().use(call.argument(0));
-            call.out().answer(Result.of("cluster", call.argument(0)), call.argument(0));
+            return Exit.DONE;
         }
-        return Exit.DONE;
+        String name = call.workspace().require(call.argument(0)).name();
+        String before = call.workspace().active().orElse("none");
+        return Execution.of(call, PlannedChange.update("cluster", "in use", before + " → " + name))
+                .run(() -> {
+                    call.workspace().use(name);
+                    call.out().answer(Result.of("cluster", name), name);
+                });
     }
 }

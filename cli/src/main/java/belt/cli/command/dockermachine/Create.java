@@ -2,7 +2,7 @@ package belt.cli.command.dockermachine;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
@@ -20,6 +20,7 @@ import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
 import belt.operations.node.NodeBundles;
 import belt.operations.node.NodeProvisioning;
+import belt.operations.plan.PlannedChange;
 import belt.operations.state.Workspace;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
@@ -119,22 +120,21 @@ final class Create implements Command {
         options.putAll(own);
         String wanted = call.find(size).orElseGet(() -> drivers.size(call, type, options));
         var order = new Order(clusterContext, type, name, wanted, options, labels);
-        if (call.planning()) {
-            plan(call, order, check(call, order));
-            return Exit.DONE;
-        }
-        call.out().line("Running pre-create checks...");
-        try {
-            check(call, order);
-        } catch (BeltException | InterruptedException e) {
-            if (first) { // removes the cluster too: this create began it
-                clusterContext.removeUnused();
-            }
-            throw e;
-        }
-        remember(clusterContext, type, own);
-        make(call, order, settings);
-        return Exit.DONE;
+        return Execution.planned(call, List::of)
+                .noting(() -> plan(call, order, check(call, order)))
+                .run(() -> {
+                    call.out().line("Running pre-create checks...");
+                    try {
+                        check(call, order);
+                    } catch (BeltException | InterruptedException e) {
+                        if (first) { // removes the cluster too: this create began it
+                            clusterContext.removeUnused();
+                        }
+                        throw e;
+                    }
+                    remember(clusterContext, type, own);
+                    make(call, order, settings);
+                });
     }
 
     private ProviderType type(Call call, Fleet fleet) {
@@ -173,14 +173,10 @@ final class Create implements Command {
     private static void plan(Call call, Order order, CreatePlan plan) {
         call.out()
                 .plan(
-                        "+ machine "
-                                + order.name()
-                                + "  "
-                                + order.type().name()
-                                + " "
-                                + order.size());
+                        PlannedChange.create(
+                                "machine", order.name(), order.type().name() + " " + order.size()));
         plan.notes().forEach(call.out()::say);
-        call.out().plan(Cost.of(plan).line());
+        call.out().remark(Cost.of(plan).line());
     }
 
     /// Runs all checks that are possible before anything is created.
@@ -191,7 +187,7 @@ final class Create implements Command {
             requireSameReach(order);
             HostRequirements needs = HostRequirements.of(order.type());
             needs.requireNoBlocker(call.invocation(), order.type());
-            if (!call.planning()) {
+            if (call.access().writes()) {
                 needs.ensurePackages(call.invocation());
             }
             String key =

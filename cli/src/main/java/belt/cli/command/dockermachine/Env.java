@@ -2,6 +2,7 @@ package belt.cli.command.dockermachine;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
@@ -10,6 +11,7 @@ import belt.core.BeltException;
 import belt.operations.api.Apis;
 import belt.operations.api.Endpoint;
 import belt.operations.cluster.MachineProblem;
+import belt.operations.plan.PlannedChange;
 import java.util.List;
 import java.util.Map;
 
@@ -56,16 +58,15 @@ final class Env implements Command {
         return Exit.DONE;
     }
 
-    private static int writeContext(Call call, Fleet fleet, String name) {
+    private static int writeContext(Call call, Fleet fleet, String name)
+            throws InterruptedException {
         var context = new DockerContext(call.io(), name);
         Endpoint endpoint = fleet.endpoint();
-        if (call.planning()) {
-            call.out().plan("+ docker context " + name + "  " + endpoint.url());
-            return Exit.DONE;
-        }
-        context.write(endpoint);
-        call.out().next("docker context use " + name);
-        return Exit.DONE;
+        return Execution.of(call, PlannedChange.create("docker", "context " + name, endpoint.url()))
+                .run(() -> {
+                    context.write(endpoint);
+                    call.out().next("docker context use " + name);
+                });
     }
 
     private Map<String, String> variables(Call call, Fleet fleet) {

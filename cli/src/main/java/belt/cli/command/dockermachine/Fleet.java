@@ -47,7 +47,7 @@ record Fleet(Call call) {
         ClusterContext made =
                 ClusterContext.begin(
                         call.invocation(), Workspace.DEFAULT_CLUSTER, driver, Map.of());
-        if (!call.planning()) {
+        if (call.access().writes()) {
             call.workspace().use(Workspace.DEFAULT_CLUSTER);
         }
         return made;

@@ -2,11 +2,14 @@ package belt.cli.command.dockermachine;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
+import belt.operations.plan.PlannedChange;
+import belt.operations.plan.PlannedChange.Action;
 import belt.operations.ssh.ClusterSsh;
 import belt.operations.state.ClusterState;
 import belt.operations.transfer.CopyPath;
@@ -46,28 +49,36 @@ final class Mount implements Command {
         }
         Path point =
                 call.io().path(call.arguments().size() > 1 ? call.argument(1) : copyPath.path());
-        if (call.planning()) {
-            call.out()
-                    .plan(
-                            (call.has(unmount) ? "- mount " : "+ mount ")
-                                    + point
-                                    + "  "
-                                    + call.argument(0));
-            return Exit.DONE;
-        }
-        if (call.has(unmount)) {
-            return exit(
-                    HostProgram.require(call, "fusermount", "it ends mounts of sshfs")
-                            .run(List.of("-u", point.toString())));
-        }
-        Ssh.requireRunning(call, machine, "mount");
-        HostProgram sshfs = HostProgram.require(call, "sshfs", "it is what mounts");
-        if (!Files.isDirectory(point)) {
-            throw new BeltException.InvalidInput(
-                    CliProblem.BAD_ARGUMENTS, "there is no folder " + point + " to mount at");
-        }
-        new ClusterSsh(call.invocation(), fleet.clusterContext().cluster()).meet(machine);
-        return exit(sshfs.run(words(fleet.clusterContext().cluster(), machine, copyPath, point)));
+        return Execution.of(
+                        call,
+                        PlannedChange.of(
+                                call.has(unmount) ? Action.REMOVE : Action.CREATE,
+                                "mount",
+                                point.toString(),
+                                call.argument(0)))
+                .exit(() -> {
+                    if (call.has(unmount)) {
+                        return exit(
+                                HostProgram.require(call, "fusermount", "it ends mounts of sshfs")
+                                        .run(List.of("-u", point.toString())));
+                    }
+                    Ssh.requireRunning(call, machine, "mount");
+                    HostProgram sshfs = HostProgram.require(call, "sshfs", "it is what mounts");
+                    if (!Files.isDirectory(point)) {
+                        throw new BeltException.InvalidInput(
+                                CliProblem.BAD_ARGUMENTS,
+                                "there is no folder " + point + " to mount at");
+                    }
+                    new ClusterSsh(call.invocation(), fleet.clusterContext().cluster())
+                            .meet(machine);
+                    return exit(
+                            sshfs.run(
+                                    words(
+                                            fleet.clusterContext().cluster(),
+                                            machine,
+                                            copyPath,
+                                            point)));
+                });
     }
 
     /// The host's key must be pinned, since nobody could answer a question of sshfs.

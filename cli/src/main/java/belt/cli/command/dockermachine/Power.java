@@ -2,6 +2,7 @@ package belt.cli.command.dockermachine;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.RelocationGuard;
@@ -15,6 +16,7 @@ import belt.operations.cluster.Nodes;
 import belt.operations.cluster.Providers;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.plan.PlannedChange;
 import belt.operations.power.Managers;
 import belt.operations.power.Outage;
 import belt.operations.power.PowerChange;
@@ -55,39 +57,46 @@ final class Power implements Command {
         List<Machine> named = fleet.named();
         ClusterContext clusterContext = fleet.clusterContext();
         List<Machine> machines = fleet.refreshed(named);
-        if (call.planning()) {
-            machines.forEach(machine -> call.out().plan(plan(machine)));
-            return Exit.DONE;
-        }
-        if (change == PowerChange.RESTART
-                && machines.stream().allMatch(machine -> restartsBySsh(call, machine))) {
-            return reboot(call, clusterContext, machines);
-        }
-        var before = new ArrayList<Machine>();
-        var todo = new ArrayList<Machine>();
-        for (Machine machine : machines) {
-            call.out().line(doing() + " \"" + machine.name() + "\"...");
-            (alreadyThere(machine) ? before : todo).add(machine);
-        }
-        List<Outcome<Machine>> outcomes =
-                todo.isEmpty() ? List.of() : change(call, clusterContext, todo);
-        for (Machine machine : OutcomeSummary.values(outcomes)) {
-            call.out().line("Machine \"" + machine.name() + "\" was " + change.done() + ".");
-        }
-        if (change.up()) {
-            hint(call);
-        }
-        OutcomeSummary.require(outcomes, "were not changed");
-        if (!before.isEmpty()) {
-            throw already(before);
-        }
-        return Exit.DONE;
+        return Execution.of(call, machines, this::plan)
+                .exit(() -> {
+                    if (change == PowerChange.RESTART
+                            && machines.stream()
+                                    .allMatch(machine -> restartsBySsh(call, machine))) {
+                        return reboot(call, clusterContext, machines);
+                    }
+                    var before = new ArrayList<Machine>();
+                    var todo = new ArrayList<Machine>();
+                    for (Machine machine : machines) {
+                        call.out().line(doing() + " \"" + machine.name() + "\"...");
+                        (alreadyThere(machine) ? before : todo).add(machine);
+                    }
+                    List<Outcome<Machine>> outcomes =
+                            todo.isEmpty() ? List.of() : change(call, clusterContext, todo);
+                    for (Machine machine : OutcomeSummary.values(outcomes)) {
+                        call.out()
+                                .line(
+                                        "Machine \""
+                                                + machine.name()
+                                                + "\" was "
+                                                + change.done()
+                                                + ".");
+                    }
+                    if (change.up()) {
+                        hint(call);
+                    }
+                    OutcomeSummary.require(outcomes, "were not changed");
+                    if (!before.isEmpty()) {
+                        throw already(before);
+                    }
+                    return Exit.DONE;
+                });
     }
 
-    private String plan(Machine machine) {
+    private PlannedChange plan(Machine machine) {
         return alreadyThere(machine)
-                ? "= machine " + machine.name() + "  is " + MachineOperations.word(machine.state())
-                : "~ machine " + machine.name() + "  " + change.word();
+                ? PlannedChange.keep(
+                        "machine", machine.name(), "is " + MachineOperations.word(machine.state()))
+                : PlannedChange.update("machine", machine.name(), change.word());
     }
 
     private boolean alreadyThere(Machine machine) {

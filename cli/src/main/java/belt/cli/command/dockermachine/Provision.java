@@ -2,7 +2,7 @@ package belt.cli.command.dockermachine;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.upgrade.Repair;
@@ -13,6 +13,7 @@ import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
 import belt.operations.node.EngineMove;
 import belt.operations.node.NodeProvisioning;
+import belt.operations.plan.PlannedChange;
 import belt.provider.Machine;
 import belt.provision.system.SystemRelease;
 import java.util.List;
@@ -60,47 +61,61 @@ final class Provision implements Command {
         var fleet = new Fleet(call);
         List<Machine> machines = fleet.named();
         ClusterContext clusterContext = fleet.clusterContext();
-        if (call.planning()) {
-            String what = certificates ? "new TLS certificates" : "provision";
-            machines.forEach(
-                    machine -> call.out().plan("~ machine " + machine.name() + "  " + what));
-            if (!certificates) {
-                Repair.saySteps(call, clusterContext, machines, call.find(os));
-            }
-            if (certificates && call.has(client)) {
-                call.out().plan("~ the operator's certificate  a new one");
-            }
-            return Exit.DONE;
-        }
-        if (certificates && !call.has(force)) {
-            call.prompt().confirm("Regenerate TLS machine certs?  Warning: this is irreversible.");
-        }
-        if (certificates) {
-            call.out().line("Regenerating TLS certificates");
-        }
-        String verb = certificates ? "regenerate-certs" : "provision";
-        try (var _ = call.interrupts().during(call.again());
-                var _ = MachineOperations.lock(clusterContext, "machine " + verb);
-                Progress progress = call.progress(verb)) {
-            progress.expect(machines.size());
-            var work = new NodeProvisioning(clusterContext, progress);
-            if (certificates) {
-                work = work.withFreshCertificates();
-            } else if (call.find(os).isPresent()) {
-                work = work.withSystem(call.get(os));
-            }
-            if (certificates && call.has(client)) {
-                call.out().line("Regenerating local certificates");
-                new ClusterKeys(clusterContext.cluster(), call.io().clock())
-                        .renewClientCertificate(System.getProperty("user.name", "operator"));
-            }
-            call.out().line("Waiting for SSH to be available...");
-            EngineMove.run(call.invocation(), clusterContext, machines)
-                    .forEach(name ->
-                            call.out().line("Moved the engine of " + name + " to its socket"));
-            OutcomeSummary.require(work.provision(machines), "were not provisioned");
-        }
-        call.out().line("Docker is up and running!");
-        return Exit.DONE;
+        return Execution.of(
+                        call,
+                        machines,
+                        machine ->
+                                PlannedChange.update(
+                                        "machine",
+                                        machine.name(),
+                                        certificates ? "new TLS certificates" : "provision"))
+                .noting(() -> {
+                    if (!certificates) {
+                        Repair.saySteps(call, clusterContext, machines, call.find(os));
+                    } else if (call.has(client)) {
+                        call.out()
+                                .plan(
+                                        PlannedChange.update(
+                                                "the", "operator's certificate", "a new one"));
+                    }
+                })
+                .run(() -> {
+                    if (certificates && !call.has(force)) {
+                        call.prompt()
+                                .confirm(
+                                        "Regenerate TLS machine certs?  Warning: this is irreversible.");
+                    }
+                    if (certificates) {
+                        call.out().line("Regenerating TLS certificates");
+                    }
+                    String verb = certificates ? "regenerate-certs" : "provision";
+                    try (var _ = call.interrupts().during(call.again());
+                            var _ = MachineOperations.lock(clusterContext, "machine " + verb);
+                            Progress progress = call.progress(verb)) {
+                        progress.expect(machines.size());
+                        var work = new NodeProvisioning(clusterContext, progress);
+                        if (certificates) {
+                            work = work.withFreshCertificates();
+                        } else if (call.find(os).isPresent()) {
+                            work = work.withSystem(call.get(os));
+                        }
+                        if (certificates && call.has(client)) {
+                            call.out().line("Regenerating local certificates");
+                            new ClusterKeys(clusterContext.cluster(), call.io().clock())
+                                    .renewClientCertificate(
+                                            System.getProperty("user.name", "operator"));
+                        }
+                        call.out().line("Waiting for SSH to be available...");
+                        EngineMove.run(call.invocation(), clusterContext, machines)
+                                .forEach(name ->
+                                        call.out()
+                                                .line(
+                                                        "Moved the engine of "
+                                                                + name
+                                                                + " to its socket"));
+                        OutcomeSummary.require(work.provision(machines), "were not provisioned");
+                    }
+                    call.out().line("Docker is up and running!");
+                });
     }
 }

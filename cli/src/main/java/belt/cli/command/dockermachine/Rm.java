@@ -2,7 +2,7 @@ package belt.cli.command.dockermachine;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
@@ -14,6 +14,7 @@ import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.plan.PlannedChange;
 import belt.operations.power.Managers;
 import belt.operations.power.NodeCleanup;
 import belt.operations.power.Outage;
@@ -44,34 +45,44 @@ final class Rm implements Command {
         var fleet = new Fleet(call);
         List<Machine> machines = fleet.named();
         ClusterContext clusterContext = fleet.clusterContext();
-        if (call.planning()) {
-            machines.forEach(machine ->
+        return Execution.of(
+                        call,
+                        machines,
+                        machine ->
+                                PlannedChange.remove(
+                                        "machine",
+                                        machine.name(),
+                                        machine.provider() + " " + machine.id()))
+                .checking(() -> {
                     call.out()
-                            .plan(
-                                    "- machine "
-                                            + machine.name()
-                                            + "  "
-                                            + machine.provider()
-                                            + " "
-                                            + machine.id()));
-            warn(call, clusterContext, machines);
-            return Exit.DONE;
-        }
-        List<String> names = machines.stream().map(Machine::name).toList();
-        call.out().line("About to remove " + String.join(", ", names));
-        call.out()
-                .line("WARNING: This action will delete both local reference and remote instance.");
-        warn(call, clusterContext, machines);
-        boolean sure = call.has(force) || call.has(Globals.YES);
-        new TerminalPrompt(call.io(), sure, List.of()).confirm("Are you sure?");
-        try (var _ = call.interrupts().during(call.again());
-                var _ = MachineOperations.lock(clusterContext, "machine rm");
-                Progress progress = call.progress("rm")) {
-            progress.expect(machines.size());
-            new NodeCleanup(clusterContext, progress).run(machines);
-            remove(call, clusterContext, machines, new MachineOperations(clusterContext, progress));
-        }
-        return Exit.DONE;
+                            .line(
+                                    "About to remove "
+                                            + String.join(
+                                                    ", ",
+                                                    machines.stream().map(Machine::name).toList()));
+                    call.out()
+                            .line(
+                                    "WARNING: This action will delete both local reference and remote instance.");
+                })
+                .guarded(() -> warn(call, clusterContext, machines))
+                .checking(() ->
+                        new TerminalPrompt(
+                                        call.io(),
+                                        call.has(force) || call.has(Globals.YES),
+                                        List.of())
+                                .confirm("Are you sure?"))
+                .locking(clusterContext, "machine rm")
+                .run(() -> {
+                    try (Progress progress = call.progress("rm")) {
+                        progress.expect(machines.size());
+                        new NodeCleanup(clusterContext, progress).run(machines);
+                        remove(
+                                call,
+                                clusterContext,
+                                machines,
+                                new MachineOperations(clusterContext, progress));
+                    }
+                });
     }
 
     /// Docker Machine asks for no risk, so the effect on the rest of the cluster is only printed.

@@ -2,12 +2,13 @@ package belt.cli.command.dockermachine;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.plan.PlannedChange;
 import belt.operations.power.PackageUpgrades;
 import belt.operations.ssh.ClusterSsh;
 import belt.provider.Machine;
@@ -32,22 +33,24 @@ final class Upgrade implements Command {
         ClusterContext clusterContext = fleet.clusterContext();
         String again = call.again();
         List<Machine> machines = fleet.refreshed(fleet.named());
-        if (call.planning()) {
-            machines.forEach(machine ->
-                    call.out().plan("~ machine " + machine.name() + "  upgrade the engine"));
-            return Exit.DONE;
-        }
-        try (var scope = call.interrupts().during(again);
-                var _ = MachineOperations.lock(clusterContext, "machine upgrade");
-                Progress progress = call.progress("upgrade")) {
-            for (Machine machine : machines) {
-                scope.check();
-                Machine running = started(call, clusterContext, progress, machine);
-                upgrade(call, clusterContext, running);
-                progress.done(machine.name(), "upgraded");
-            }
-        }
-        return Exit.DONE;
+        return Execution.of(
+                        call,
+                        machines,
+                        machine ->
+                                PlannedChange.update(
+                                        "machine", machine.name(), "upgrade the engine"))
+                .run(() -> {
+                    try (var scope = call.interrupts().during(again);
+                            var _ = MachineOperations.lock(clusterContext, "machine upgrade");
+                            Progress progress = call.progress("upgrade")) {
+                        for (Machine machine : machines) {
+                            scope.check();
+                            Machine running = started(call, clusterContext, progress, machine);
+                            upgrade(call, clusterContext, running);
+                            progress.done(machine.name(), "upgraded");
+                        }
+                    }
+                });
     }
 
     private static Machine started(

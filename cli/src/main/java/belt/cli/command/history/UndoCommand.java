@@ -2,11 +2,10 @@ package belt.cli.command.history;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.command.node.Quorum;
-import belt.cli.command.plan.PlanInputs;
 import belt.client.ClusterClient;
 import belt.client.HistoryEntry;
 import belt.client.JsonObject;
@@ -16,6 +15,7 @@ import belt.operations.api.Apis;
 import belt.operations.history.Undo;
 import belt.operations.history.UndoGuard;
 import belt.operations.invocation.RequestProblem;
+import belt.operations.plan.PlannedChange;
 import belt.operations.relocation.Forecast;
 import java.util.List;
 
@@ -38,27 +38,23 @@ final class UndoCommand implements Command {
         try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
             ClusterClient client = apis.manager().client();
             Undo undo = Undo.of(client.history(), number);
-            List<String> plan = undo.plan(client);
+            PlannedChange plan = undo.plan(client);
             new UndoGuard(call.invocation(), apis, undo.entry()).check(number != 0);
-            if (call.planning()) {
-                PlanInputs.add(undo.entry().number());
-                plan.forEach(call.out()::plan);
-                confirmRisks(call, client, undo.entry());
-                return Exit.DONE;
-            }
-            plan.forEach(call.out()::applied);
-            confirmRisks(call, client, undo.entry());
-            call.prompt()
-                    .confirm(
+            return Execution.of(call, plan)
+                    .binding(undo.entry().number())
+                    .showing(call.out()::applied)
+                    .guarded(() -> confirmRisks(call, client, undo.entry()))
+                    .asking(
                             "Undo change %d, '%s' by %s?"
                                     .formatted(
                                             undo.entry().number(),
                                             undo.entry().command(),
-                                            undo.entry().author()));
-            undo.run(apis.changes(client));
-            call.out().say("change " + undo.entry().number() + " is undone");
-            call.out().next("belt history");
-            return Exit.DONE;
+                                            undo.entry().author()))
+                    .run(() -> {
+                        undo.run(apis.changes(client));
+                        call.out().say("change " + undo.entry().number() + " is undone");
+                        call.out().next("belt history");
+                    });
         }
     }
 

@@ -2,9 +2,11 @@ package belt.cli.command.machine;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
+import belt.operations.plan.PlannedChange;
 import belt.operations.state.ClusterState;
 
 /// `belt active`.
@@ -21,29 +23,30 @@ final class Active implements Command {
     }
 
     @Override
-    public int run(Call call) {
+    public int run(Call call) throws InterruptedException {
         ClusterState cluster = call.cluster();
-        if (!call.arguments().isEmpty()) {
-            cluster.inventory().require(call.argument(0));
-            if (call.planning()) {
-                String before = cluster.activeHost().orElse("none");
-                call.out()
-                        .plan(
-                                "~ cluster "
-                                        + cluster.name()
-                                        + "  active node "
-                                        + before
-                                        + " → "
-                                        + call.argument(0));
-                return Exit.DONE;
-            }
-            cluster.activate(call.argument(0));
+        if (call.arguments().isEmpty()) {
+            answer(call, cluster);
+            return Exit.DONE;
         }
+        String name = call.argument(0);
+        cluster.inventory().require(name);
+        String before = cluster.activeHost().orElse("none");
+        return Execution.of(
+                        call,
+                        PlannedChange.update(
+                                "cluster", cluster.name(), "active node " + before + " → " + name))
+                .run(() -> {
+                    cluster.activate(name);
+                    answer(call, cluster);
+                });
+    }
+
+    private static void answer(Call call, ClusterState cluster) {
         String host = cluster.requireActiveHost();
         call.out()
                 .answer(
                         Result.of("machine", host).with("cluster", cluster.name()),
                         cluster.name() + "/" + host);
-        return Exit.DONE;
     }
 }

@@ -13,6 +13,7 @@ import belt.operations.cluster.OperateProblem;
 import belt.operations.cluster.Providers;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.machine.MachineOperations;
+import belt.operations.plan.PlannedChange;
 import belt.operations.ssh.ClusterSsh;
 import belt.operations.state.ClusterState;
 import belt.operations.state.Workspace;
@@ -91,7 +92,7 @@ final class Adopt implements Command {
         try {
             kept = adopt(call, clusterContext, provider, call.find(sshKey));
         } finally {
-            if (fresh && !kept && !call.planning()) {
+            if (fresh && !kept && call.access().writes()) {
                 clusterContext.cluster().remove();
                 workspace.removeIfEmpty();
             }
@@ -105,7 +106,7 @@ final class Adopt implements Command {
             throws InterruptedException {
         String name = clusterContext.cluster().name();
         String from = driver.isEmpty() ? clusterContext.config().driver() : driver;
-        try (var _ = call.planning() ? null : MachineOperations.lock(clusterContext, "adopt");
+        try (var _ = MachineOperations.lockToWrite(clusterContext, "adopt");
                 MachineProvider provider = clusterContext.open(from)) {
             List<Machine> seen = provider.list(Selection.cluster());
             var known = new LinkedHashMap<String, Machine>();
@@ -124,8 +125,8 @@ final class Adopt implements Command {
                         OperateProblem.NOTHING_TAGGED,
                         "no machine at " + from + " carries the tag of cluster " + name);
             }
-            if (call.planning()) {
-                fresh.values().forEach(machine -> call.out().plan("+ " + line(machine)));
+            if (!call.access().writes()) {
+                fresh.values().forEach(machine -> call.out().plan(planned(machine)));
                 return false;
             }
             // first, so that a key that is refused leaves the records as they were
@@ -177,14 +178,10 @@ final class Adopt implements Command {
         }
     }
 
-    private static String line(Machine machine) {
-        return "machine "
-                + machine.name()
-                + "  "
-                + machine.provider()
-                + " "
-                + machine.size()
-                + "  "
-                + machine.id();
+    private static PlannedChange planned(Machine machine) {
+        return PlannedChange.create(
+                "machine",
+                machine.name(),
+                machine.provider() + " " + machine.size() + "  " + machine.id());
     }
 }

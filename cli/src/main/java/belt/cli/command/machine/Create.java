@@ -2,11 +2,11 @@ package belt.cli.command.machine;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
-import belt.cli.command.plan.PlanInputs;
 import belt.core.BeltException;
 import belt.core.Durations;
 import belt.core.NaturalOrder;
@@ -31,6 +31,7 @@ import belt.operations.machine.MachineOrder;
 import belt.operations.machine.OnFailure;
 import belt.operations.machine.OperatorAddress;
 import belt.operations.node.NodeBundles;
+import belt.operations.plan.PlannedChange;
 import belt.operations.power.Managers;
 import belt.provider.Account;
 import belt.provider.Batch;
@@ -109,23 +110,34 @@ final class Create implements Command {
             throws InterruptedException {
         ProviderType type =
                 Providers.require(desired.provider(call, clusterContext), call.io().environment());
-        if (call.planning()) {
-            var address = new OperatorAddress(clusterContext);
-            MachineOrder machineOrder =
-                    address.guarded(
-                            type,
-                            desired.machineOrder(call, clusterContext, call.has(bare)),
-                            false);
-            try (MachineProvider provider =
-                    clusterContext.open(type.name(), machineOrder.options())) {
-                CreatePlan plan = provider.plan(machineOrder.request());
-                PlanInputs.add(clusterContext.options(type.name()));
-                NodeBundles.of(call.io().environment()).requireFit(plan);
-                print(call, type, plan);
-                sayOtherSizes(call, provider, machineOrder, plan);
-            }
-            return Exit.DONE;
+        return Execution.planned(call, List::of)
+                .noting(() -> plan(call, clusterContext, type))
+                .run(() -> create(call, clusterContext, type, policy));
+    }
+
+    private void plan(Call call, ClusterContext clusterContext, ProviderType type)
+            throws InterruptedException {
+        MachineOrder machineOrder =
+                new OperatorAddress(clusterContext)
+                        .guarded(
+                                type,
+                                desired.machineOrder(call, clusterContext, call.has(bare)),
+                                false);
+        try (MachineProvider provider = clusterContext.open(type.name(), machineOrder.options())) {
+            CreatePlan plan = provider.plan(machineOrder.request());
+            PlanInputs.add(clusterContext.options(type.name()));
+            NodeBundles.of(call.io().environment()).requireFit(plan);
+            print(call, type, plan);
+            sayOtherSizes(call, provider, machineOrder, plan);
         }
+    }
+
+    private void create(
+            Call call,
+            ClusterContext clusterContext,
+            ProviderType type,
+            AfterCreation.Policy policy)
+            throws InterruptedException {
         HostRequirements needs = HostRequirements.of(type);
         needs.requireNoBlocker(call.invocation(), type);
         needs.ensurePackages(call.invocation());
@@ -136,7 +148,6 @@ final class Create implements Command {
                         .toList();
         call.out().list(MachineTable.view(clusterContext.cluster()), made);
         call.out().next(next(call, clusterContext, names));
-        return Exit.DONE;
     }
 
     /// Recommends joining new nodes to a cluster that already runs.
@@ -192,7 +203,7 @@ final class Create implements Command {
     }
 
     private void print(Call call, ProviderType type, CreatePlan plan) {
-        var lines = new TreeMap<String, String>(NaturalOrder.INSTANCE);
+        var lines = new TreeMap<String, PlannedChange>(NaturalOrder.INSTANCE);
         String what =
                 call.has(bare)
                         ? ""
@@ -207,21 +218,21 @@ final class Create implements Command {
                     .forEach(name ->
                             lines.put(
                                     name,
-                                    "+ machine "
-                                            + name
-                                            + "  "
-                                            + type.name()
-                                            + " "
-                                            + batch.spec().size()
-                                            + where
-                                            + what));
+                                    PlannedChange.create(
+                                            "machine",
+                                            name,
+                                            type.name()
+                                                    + " "
+                                                    + batch.spec().size()
+                                                    + where
+                                                    + what)));
         }
         lines.values().forEach(call.out()::plan);
         plan.existing().stream()
                 .sorted()
-                .forEach(name -> call.out().plan("= machine " + name + "  is there"));
+                .forEach(name -> call.out().plan(PlannedChange.keep("machine", name, "is there")));
         plan.notes().forEach(call.out()::say);
-        call.out().plan(Cost.of(plan).line());
+        call.out().remark(Cost.of(plan).line());
     }
 
     private List<String> make(

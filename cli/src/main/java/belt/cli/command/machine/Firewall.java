@@ -105,7 +105,7 @@ final class Firewall implements Command {
             }
             call.out().list(view(parts.size() > 1), parts.stream().flatMap(Part::rows).toList());
             boolean changes = parts.stream().anyMatch(part -> !part.plan().isEmpty());
-            if (!apply || call.planning()) {
+            if (!apply || !call.access().writes()) {
                 call.out().pending(changes);
                 return Exit.DONE;
             }
@@ -158,7 +158,7 @@ final class Firewall implements Command {
 
     /// Rules between sites name the managers' addresses, which a start at the provider's console changes.
     private void refreshAddresses(Call call, ClusterContext clusterContext) {
-        if (apply && !call.planning() && new SiteRules(clusterContext).exist()) {
+        if (apply && call.access().writes() && new SiteRules(clusterContext).exist()) {
             try (var _ = MachineOperations.lock(clusterContext, "firewall apply")) {
                 MachineOperations.refreshed(clusterContext, true);
             }

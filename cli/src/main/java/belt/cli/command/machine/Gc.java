@@ -67,7 +67,7 @@ final class Gc implements Command {
         String name =
                 Providers.recorded(call.find(driver).orElse(clusterContext.config().driver()));
         List<Orphan> orphans = orphans(call, clusterContext, name);
-        if (call.planning() || orphans.isEmpty()) {
+        if (!call.access().writes() || orphans.isEmpty()) {
             call.out().list(Orphan.view(), orphans);
             call.out().pending(!orphans.isEmpty());
             return Exit.DONE;

@@ -83,8 +83,7 @@ final class Ls implements Command {
 
     private static MachineOperations.Look refreshed(Call call, ClusterContext clusterContext)
             throws InterruptedException {
-        try (var _ =
-                call.planning() ? null : MachineOperations.lock(clusterContext, "ls --refresh")) {
+        try (var _ = MachineOperations.lockToWrite(clusterContext, "ls --refresh")) {
             return MachineOperations.look(clusterContext, true);
         }
     }

@@ -2,7 +2,7 @@ package belt.cli.command.machine;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
@@ -20,6 +20,7 @@ import belt.operations.join.MemberRemoval;
 import belt.operations.machine.HostRequirements;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.plan.PlannedChange;
 import belt.operations.power.Managers;
 import belt.operations.power.NodeCleanup;
 import belt.operations.power.Outage;
@@ -58,50 +59,52 @@ final class Rm implements Command {
         List<Machine> chosen =
                 NodeSelection.among(
                         call.invocation(), clusterContext.cluster(), call.arguments(), all);
-        if (call.planning()) {
-            chosen.forEach(machine -> call.out().plan(line(machine, look)));
-            confirmed(call, clusterContext, chosen, look);
-            return Exit.DONE;
-        }
-        chosen.stream()
-                .map(Machine::provider)
-                .distinct()
-                .map(name -> Providers.require(name, call.io().environment()))
-                .forEach(type ->
-                        HostRequirements.of(type).requireNoBlocker(call.invocation(), type));
-        boolean whole = chosen.size() == all.size();
-        List<NodeSummary> nodes = confirmed(call, clusterContext, chosen, look);
-        try (var _ = call.interrupts().during(call.again());
-                var _ = MachineOperations.lock(clusterContext, "rm");
-                Progress progress = call.progress("rm")) {
-            progress.expect(chosen.size());
-            chosen.stream()
-                    .filter(machine -> look.vanished().contains(machine.id()))
-                    .forEach(machine -> progress.note(vanished(machine)));
-            var memberRemoval = new MemberRemoval(clusterContext, progress, nodes);
-            memberRemoval.demote();
-            new NodeCleanup(clusterContext, progress).run(chosen);
-            List<Outcome<Machine>> outcomes =
-                    new MachineOperations(clusterContext, progress).delete(chosen);
-            memberRemoval.forget(OutcomeSummary.values(outcomes));
-            OutcomeSummary.values(outcomes)
-                    .forEach(machine -> progress.done(machine.name(), "removed"));
-            OutcomeSummary.remember(clusterContext.cluster(), outcomes);
-            OutcomeSummary.require(outcomes, "were not removed");
-            if (clusterContext
-                    .cluster()
-                    .activeHost()
-                    .filter(host -> isAmong(host, chosen))
-                    .isPresent()) {
-                clusterContext.cluster().deactivate();
-            }
-            if (whole) {
-                new MachineOperations(clusterContext, progress).forgetCluster();
-            }
-        }
-        chosen.forEach(machine ->
-                call.out().result(Result.of("machine", machine.name(), "removed"), machine.name()));
-        return Exit.DONE;
+        return Execution.of(call, chosen, machine -> planned(machine, look))
+                .noting(() -> confirmed(call, clusterContext, chosen, look))
+                .run(() -> {
+                    chosen.stream()
+                            .map(Machine::provider)
+                            .distinct()
+                            .map(name -> Providers.require(name, call.io().environment()))
+                            .forEach(type ->
+                                    HostRequirements.of(type)
+                                            .requireNoBlocker(call.invocation(), type));
+                    boolean whole = chosen.size() == all.size();
+                    List<NodeSummary> nodes = confirmed(call, clusterContext, chosen, look);
+                    try (var _ = call.interrupts().during(call.again());
+                            var _ = MachineOperations.lock(clusterContext, "rm");
+                            Progress progress = call.progress("rm")) {
+                        progress.expect(chosen.size());
+                        chosen.stream()
+                                .filter(machine -> look.vanished().contains(machine.id()))
+                                .forEach(machine -> progress.note(vanished(machine)));
+                        var memberRemoval = new MemberRemoval(clusterContext, progress, nodes);
+                        memberRemoval.demote();
+                        new NodeCleanup(clusterContext, progress).run(chosen);
+                        List<Outcome<Machine>> outcomes =
+                                new MachineOperations(clusterContext, progress).delete(chosen);
+                        memberRemoval.forget(OutcomeSummary.values(outcomes));
+                        OutcomeSummary.values(outcomes)
+                                .forEach(machine -> progress.done(machine.name(), "removed"));
+                        OutcomeSummary.remember(clusterContext.cluster(), outcomes);
+                        OutcomeSummary.require(outcomes, "were not removed");
+                        if (clusterContext
+                                .cluster()
+                                .activeHost()
+                                .filter(host -> isAmong(host, chosen))
+                                .isPresent()) {
+                            clusterContext.cluster().deactivate();
+                        }
+                        if (whole) {
+                            new MachineOperations(clusterContext, progress).forgetCluster();
+                        }
+                    }
+                    chosen.forEach(machine ->
+                            call.out()
+                                    .result(
+                                            Result.of("machine", machine.name(), "removed"),
+                                            machine.name()));
+                });
     }
 
     /// Asks about the risks.
@@ -158,14 +161,10 @@ final class Rm implements Command {
         }
     }
 
-    private static String line(Machine machine, MachineOperations.Look look) {
-        return "- machine "
-                + machine.name()
-                + "  "
-                + machine.provider()
-                + " "
-                + machine.id()
-                + (look.vanished().contains(machine.id()) ? "  has vanished already" : "");
+    private static PlannedChange planned(Machine machine, MachineOperations.Look look) {
+        String gone = look.vanished().contains(machine.id()) ? "  has vanished already" : "";
+        return PlannedChange.remove(
+                "machine", machine.name(), machine.provider() + " " + machine.id() + gone);
     }
 
     private static String vanished(Machine machine) {

@@ -61,7 +61,7 @@ final class ImportBelt implements Command {
             use(call, importReport, active);
         }
         int exit = ImportTable.print(call, importReport);
-        if (!call.planning()) {
+        if (call.access().writes()) {
             call.out().next("belt cluster ls");
         }
         return exit;
@@ -76,10 +76,7 @@ final class ImportBelt implements Command {
             throws InterruptedException {
         Path store = cluster.folder().resolve("machine");
         if (Files.isDirectory(store.resolve("machines"))) {
-            try (var _ =
-                    call.planning()
-                            ? null
-                            : MachineOperations.lock(clusterContext, "import belt")) {
+            try (var _ = MachineOperations.lockToWrite(clusterContext, "import belt")) {
                 new MachineImport(clusterContext, importReport).take(MachineStore.open(store));
             }
         }
@@ -89,7 +86,7 @@ final class ImportBelt implements Command {
         Workspace workspace = call.workspace();
         String active = clusterContext.cluster().name();
         if (workspace.active().isEmpty()) {
-            if (!call.planning()) {
+            if (call.access().writes()) {
                 workspace.use(active);
             }
             importReport.taken("cluster in use", active, "");
@@ -100,7 +97,7 @@ final class ImportBelt implements Command {
                     "cluster in use", active, workspace.active().get() + " is in use here already");
         }
         boolean none = clusterContext.cluster().inventory().machines().isEmpty();
-        if (none && !(call.planning() && importReport.count("machine") > 0)) {
+        if (none && (call.access().writes() || importReport.count("machine") == 0)) {
             importReport.left(
                     "machines",
                     active,

@@ -2,7 +2,7 @@ package belt.cli.command.migrate;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.machine.MachineOperations;
@@ -10,7 +10,10 @@ import belt.operations.migration.ImportReport;
 import belt.operations.migration.MachineConfig;
 import belt.operations.migration.MachineImport;
 import belt.operations.migration.MachineStore;
+import belt.operations.plan.PlannedChange;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /// `belt import docker-machine`.
 final class ImportDockerMachine implements Command {
@@ -36,38 +39,40 @@ final class ImportDockerMachine implements Command {
                         ? call.io().environment().userHome().resolve(".docker/machine")
                         : call.io().path(call.argument(0));
         MachineStore store = MachineStore.open(folder);
-        if (call.planning()) {
-            return plan(call, store);
-        }
-        ClusterContext clusterContext = ClusterContext.of(call.invocation(), ImportTarget.of(call));
-        var importReport = new ImportReport();
-        try (var _ = MachineOperations.lock(clusterContext, "import docker-machine")) {
-            new MachineImport(clusterContext, importReport).take(store);
-        }
-        int exit = ImportTable.print(call, importReport);
-        if (importReport.count("machine") > 0) {
-            call.out().next("belt machine ls");
-        }
-        return exit;
+        return Execution.planned(call, () -> plan(store))
+                .exit(() -> {
+                    ClusterContext clusterContext =
+                            ClusterContext.of(call.invocation(), ImportTarget.of(call));
+                    var importReport = new ImportReport();
+                    try (var _ = MachineOperations.lock(clusterContext, "import docker-machine")) {
+                        new MachineImport(clusterContext, importReport).take(store);
+                    }
+                    int exit = ImportTable.print(call, importReport);
+                    if (importReport.count("machine") > 0) {
+                        call.out().next("belt machine ls");
+                    }
+                    return exit;
+                });
     }
 
-    private static int plan(Call call, MachineStore store) {
+    private static List<PlannedChange> plan(MachineStore store) {
+        var changes = new ArrayList<PlannedChange>();
         for (Path folder : store.machines()) {
-            String name = folder.getFileName().toString();
             try {
                 MachineConfig config = MachineConfig.read(folder);
-                call.out()
-                        .plan(
-                                "+ machine "
-                                        + config.name()
-                                        + "  "
-                                        + config.driverName()
-                                        + " "
-                                        + config.driverText("IPAddress"));
+                changes.add(
+                        PlannedChange.create(
+                                "machine",
+                                config.name(),
+                                config.driverName() + " " + config.driverText("IPAddress")));
             } catch (MachineConfig.Unusable e) {
-                call.out().plan("  machine " + name + "  left out: " + e.getMessage());
+                changes.add(
+                        PlannedChange.keep(
+                                "machine",
+                                folder.getFileName().toString(),
+                                "left out: " + e.getMessage()));
             }
         }
-        return Exit.DONE;
+        return changes;
     }
 }

@@ -2,7 +2,7 @@ package belt.cli.command.migrate;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.gateway.DiscoveryOptions;
@@ -11,6 +11,7 @@ import belt.operations.discovery.HostPort;
 import belt.operations.machine.MachineOperations;
 import belt.operations.migration.ImportReport;
 import belt.operations.migration.SwarmImport;
+import belt.operations.plan.PlannedChange;
 import java.util.List;
 
 /// `belt import swarm`.
@@ -37,25 +38,31 @@ final class ImportSwarm implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         List<HostPort> engines = discovery.parse(call, call.argument(0)).read();
-        if (call.planning()) {
+        if (!call.access().writes()
+                && call.workspace()
+                        .active()
+                        .isPresent()) { // an import that may not write only reports
             var planned = new ImportReport();
-            if (call.workspace().active().isPresent()) {
-                new SwarmImport(ClusterContext.of(call.invocation(), call.cluster()), planned)
-                        .take(engines, call.get(user));
-                return ImportTable.print(call, planned);
-            }
-            engines.forEach(each -> call.out().plan("+ machine  generic " + each.host()));
-            return Exit.DONE;
+            new SwarmImport(ClusterContext.of(call.invocation(), call.cluster()), planned)
+                    .take(engines, call.get(user));
+            return ImportTable.print(call, planned);
         }
-        ClusterContext clusterContext = ClusterContext.of(call.invocation(), ImportTarget.of(call));
-        var report = new ImportReport();
-        try (var _ = MachineOperations.lock(clusterContext, "import swarm")) {
-            new SwarmImport(clusterContext, report).take(engines, call.get(user));
-        }
-        int exit = ImportTable.print(call, report);
-        if (report.count("machine") > 0) {
-            call.out().next("belt machine provision");
-        }
-        return exit;
+        return Execution.of(
+                        call,
+                        engines,
+                        each -> PlannedChange.create("machine", "generic " + each.host(), ""))
+                .exit(() -> {
+                    ClusterContext clusterContext =
+                            ClusterContext.of(call.invocation(), ImportTarget.of(call));
+                    var report = new ImportReport();
+                    try (var _ = MachineOperations.lock(clusterContext, "import swarm")) {
+                        new SwarmImport(clusterContext, report).take(engines, call.get(user));
+                    }
+                    int exit = ImportTable.print(call, report);
+                    if (report.count("machine") > 0) {
+                        call.out().next("belt machine provision");
+                    }
+                    return exit;
+                });
     }
 }

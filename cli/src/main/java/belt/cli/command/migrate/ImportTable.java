@@ -33,6 +33,6 @@ final class ImportTable {
     }
 
     private static String words(Call call, Fate fate) {
-        return fate == Fate.TAKEN && call.planning() ? "to be taken over" : fate.words();
+        return fate == Fate.TAKEN && !call.access().writes() ? "to be taken over" : fate.words();
     }
 }

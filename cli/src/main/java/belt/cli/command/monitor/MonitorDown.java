@@ -27,7 +27,7 @@ final class MonitorDown implements Command {
                             monitor.removal(),
                             monitor.pushWithout(),
                             new MonitorRules(clusterContext).removal())
-                    .run(call, apis);
+                    .run(call, apis, () -> {});
             call.out().result(Result.of("monitor", call.cluster().name(), "removed"));
             return Exit.DONE;
         }

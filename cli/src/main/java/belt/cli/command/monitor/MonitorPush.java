@@ -2,6 +2,7 @@ package belt.cli.command.monitor;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -10,6 +11,8 @@ import belt.core.BeltException;
 import belt.operations.api.Apis;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.monitor.MonitorStack;
+import belt.operations.plan.PlannedChange;
+import belt.operations.plan.PlannedChange.Action;
 import belt.operations.state.SecretWords;
 import java.util.regex.Pattern;
 
@@ -46,25 +49,25 @@ final class MonitorPush implements Command {
             }
             String word = call.argument(0);
             String url = word.equals(OFF) ? "" : checked(word);
-            if (call.planning()) {
-                call.out().plan((url.equals(now) ? "= " : "~ ") + line(call, url));
-                return Exit.DONE;
-            }
-            if (url.equals(now)) {
-                call.out().say("nothing to do");
-            } else {
-                apis.changes(client).setClusterLabel(MonitorStack.PUSH_LABEL, url);
-            }
-            call.out().answer(result(call, url));
-            return Exit.DONE;
+            return Execution.of(
+                            call, planned(call, url.equals(now) ? Action.KEEP : Action.UPDATE, url))
+                    .run(() -> {
+                        if (url.equals(now)) {
+                            call.out().say("nothing to do");
+                        } else {
+                            apis.changes(client).setClusterLabel(MonitorStack.PUSH_LABEL, url);
+                        }
+                        call.out().answer(result(call, url));
+                    });
         }
     }
 
-    static String line(Call call, String url) {
-        return "cluster "
-                + call.cluster().name()
-                + "  sends its figures to "
-                + (url.isEmpty() ? "nobody" : SecretWords.redacted(url));
+    static PlannedChange planned(Call call, Action action, String url) {
+        return PlannedChange.of(
+                action,
+                "cluster",
+                call.cluster().name(),
+                "sends its figures to " + (url.isEmpty() ? "nobody" : SecretWords.redacted(url)));
     }
 
     private static String checked(String url) {

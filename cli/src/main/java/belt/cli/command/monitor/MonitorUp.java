@@ -2,7 +2,6 @@ package belt.cli.command.monitor;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.service.ConvergenceDisplay;
@@ -59,32 +58,38 @@ final class MonitorUp implements Command {
                             : MonitorStack.Database.PROMETHEUS;
             StackSpec wanted = monitor.spec(database, node.name(), call.get(port));
             StackPlan plan = monitor.plan(wanted);
-            new MonitorChange(
-                            plan,
-                            monitor.pushWith(database),
-                            new MonitorRules(clusterContext).plan(database, node, call.get(port)))
-                    .run(call, apis);
             if (database == MonitorStack.Database.PROMETHEUS) {
                 warnOfUnreadable(call, clusterContext.cluster());
             }
-            if (call.planning()) {
-                return Exit.DONE;
-            }
-            if (!call.has(detach)) {
-                new ConvergenceDisplay(call, apis)
-                        .await(List.copyOf(wanted.services().keySet()), !plan.changes());
-            }
-            String url = "http://" + Apis.address(node) + ":" + call.get(port);
-            String password =
-                    clusterContext.cluster().folder().resolve(MonitorStack.PASSWORD).toString();
-            call.out()
-                    .answer(
-                            Result.of("monitor", node.name())
-                                    .with("url", url)
-                                    .with("user", "admin")
-                                    .with("passwordFile", password),
-                            url + "  user admin, password in " + password);
-            return Exit.DONE;
+            return new MonitorChange(
+                            plan,
+                            monitor.pushWith(database),
+                            new MonitorRules(clusterContext).plan(database, node, call.get(port)))
+                    .run(
+                            call,
+                            apis,
+                            () -> {
+                                if (!call.has(detach)) {
+                                    new ConvergenceDisplay(call, apis)
+                                            .await(
+                                                    List.copyOf(wanted.services().keySet()),
+                                                    !plan.changes());
+                                }
+                                String url = "http://" + Apis.address(node) + ":" + call.get(port);
+                                String password =
+                                        clusterContext
+                                                .cluster()
+                                                .folder()
+                                                .resolve(MonitorStack.PASSWORD)
+                                                .toString();
+                                call.out()
+                                        .answer(
+                                                Result.of("monitor", node.name())
+                                                        .with("url", url)
+                                                        .with("user", "admin")
+                                                        .with("passwordFile", password),
+                                                url + "  user admin, password in " + password);
+                            });
         }
     }
 

@@ -2,6 +2,7 @@ package belt.cli.command.node;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
@@ -13,6 +14,7 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.doctor.Diagnosis;
 import belt.operations.doctor.Examination;
 import belt.operations.doctor.Finding;
+import belt.operations.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.Map;
@@ -47,21 +49,25 @@ final class Doctor implements Command {
         try (Apis apis = Apis.watching(call.invocation(), clusterContext.cluster())) {
             var examination = new Examination(clusterContext, apis);
             Diagnosis diagnosis = examination.runInTurn(machines);
-            if (call.has(fix)) {
-                Map<String, String> repairs = repairs(diagnosis);
-                if (call.planning()) {
-                    plan(call, diagnosis, repairs);
-                    return Exit.DONE;
-                }
-                if (repairs.isEmpty()) {
-                    call.out().say("nothing to repair");
-                } else {
-                    repair(call, apis, machines, repairs);
-                    diagnosis = examination.runInTurn(machines);
-                }
+            if (!call.has(fix)) {
+                return report(call, diagnosis);
             }
-            new DoctorReport(diagnosis).print(call.out());
-            return diagnosis.healthy() ? Exit.DONE : Exit.FAILED;
+            Map<String, String> repairs = repairs(diagnosis);
+            return Execution.of(
+                            call,
+                            diagnosis.nodes(),
+                            node ->
+                                    repairs.get(node) instanceof String why
+                                            ? PlannedChange.update("node", node, "repair: " + why)
+                                            : PlannedChange.keep("node", node, "nothing to repair"))
+                    .exit(() -> {
+                        if (repairs.isEmpty()) {
+                            call.out().say("nothing to repair");
+                            return report(call, diagnosis);
+                        }
+                        repair(call, apis, machines, repairs);
+                        return report(call, examination.runInTurn(machines));
+                    });
         }
     }
 
@@ -81,15 +87,9 @@ final class Doctor implements Command {
         return repairs;
     }
 
-    private static void plan(Call call, Diagnosis diagnosis, Map<String, String> repairs) {
-        for (String node : diagnosis.nodes()) {
-            String why = repairs.get(node);
-            call.out()
-                    .plan(
-                            why == null
-                                    ? "= node " + node + "  nothing to repair"
-                                    : "~ node " + node + "  repair: " + why);
-        }
+    private static int report(Call call, Diagnosis diagnosis) {
+        new DoctorReport(diagnosis).print(call.out());
+        return diagnosis.healthy() ? Exit.DONE : Exit.FAILED;
     }
 
     private static void repair(

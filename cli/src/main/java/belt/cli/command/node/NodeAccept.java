@@ -2,6 +2,7 @@ package belt.cli.command.node;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Spec;
@@ -19,6 +20,7 @@ import belt.operations.join.JoinProblem;
 import belt.operations.machine.ManagerRules;
 import belt.operations.machine.OutcomeSummary;
 import belt.operations.node.NodeProvisioning;
+import belt.operations.plan.PlannedChange;
 import belt.operations.ssh.ClusterSsh;
 import belt.provider.Machine;
 import java.time.Duration;
@@ -76,38 +78,32 @@ final class NodeAccept implements Command {
                 call.out().expectResults();
                 return Exit.DONE;
             }
-            if (!call.planning() || !call.out().structured()) {
+            if (call.access().writes() || !call.out().structured()) {
                 call.out().list(view(), candidates);
             }
             requireKnown(candidates);
-            if (call.planning()) {
-                candidates.forEach(each -> call.out().plan("+ manager " + each.node().name()));
-                return Exit.DONE;
-            }
-            call.prompt()
-                    .confirm(
+            List<String> names = candidates.stream().map(each -> each.node().name()).toList();
+            return Execution.of(call, names, name -> PlannedChange.create("manager", name, ""))
+                    .asking(
                             "Let "
-                                    + String.join(
-                                            ", ",
-                                            candidates.stream()
-                                                    .map(each -> each.node().name())
-                                                    .toList())
+                                    + String.join(", ", names)
                                     + " in as "
-                                    + (candidates.size() == 1 ? "a manager" : "managers")
+                                    + (names.size() == 1 ? "a manager" : "managers")
                                     + " of "
                                     + call.cluster().name()
-                                    + "?");
-            try (Progress progress = call.progress("accept")) {
-                prepare(clusterContext, client, progress, candidates);
-                progress.expect(candidates.size());
-                for (Candidate each : candidates) {
-                    call.interrupts().check();
-                    apis.changes(client).accept(each.node().id());
-                    await(call, client, each.node());
-                    progress.done(each.node().name(), "is a manager");
-                }
-            }
-            return Exit.DONE;
+                                    + "?")
+                    .run(() -> {
+                        try (Progress progress = call.progress("accept")) {
+                            prepare(clusterContext, client, progress, candidates);
+                            progress.expect(candidates.size());
+                            for (Candidate each : candidates) {
+                                call.interrupts().check();
+                                apis.changes(client).accept(each.node().id());
+                                await(call, client, each.node());
+                                progress.done(each.node().name(), "is a manager");
+                            }
+                        }
+                    });
         }
     }
 

@@ -2,7 +2,7 @@ package belt.cli.command.node;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -13,6 +13,7 @@ import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.operation.OperationRecorder;
+import belt.operations.plan.PlannedChange;
 import belt.operations.power.Evacuation;
 import belt.operations.relocation.Forecast;
 import java.util.List;
@@ -42,35 +43,41 @@ final class NodeDrain implements Command {
             var guard =
                     new RelocationGuard(
                             call, Forecast.of(apis.manager().client()).drain(nodes).result());
-            if (call.planning()) {
-                nodes.forEach(node -> call.out().plan(line(node)));
-                guard.confirmMove();
-                return Exit.DONE;
-            }
-            guard.confirmMove();
-            List<String> names = nodes.stream().map(NodeSummary::hostname).toList();
-            call.out().say("waiting until the tasks of " + NameRanges.of(names) + " run elsewhere");
-            try (var _ = call.interrupts().during(call.again())) {
-                new OperationRecorder(clusterContext, call.again(), call.interrupts()::cancelled)
-                        .run(Progress.NONE, _ -> new Evacuation(clusterContext, apis).drain(nodes));
-            } catch (BeltException.Refused e) {
-                throw e.withDetail(
-                        "the nodes have their availability back; tasks that have moved stay where they are. To drain all the same:"
-                                + " belt node update --availability drain "
-                                + String.join(" ", names));
-            }
-            names.forEach(name -> call.out().result(Result.of("node", name, "drained"), name));
-            return Exit.DONE;
+            return Execution.of(call, nodes, NodeDrain::planned)
+                    .guarded(guard::confirmMove)
+                    .run(() -> {
+                        List<String> names = nodes.stream().map(NodeSummary::hostname).toList();
+                        call.out()
+                                .say(
+                                        "waiting until the tasks of "
+                                                + NameRanges.of(names)
+                                                + " run elsewhere");
+                        try (var _ = call.interrupts().during(call.again())) {
+                            new OperationRecorder(
+                                            clusterContext,
+                                            call.again(),
+                                            call.interrupts()::cancelled)
+                                    .run(
+                                            Progress.NONE,
+                                            _ -> new Evacuation(clusterContext, apis).drain(nodes));
+                        } catch (BeltException.Refused e) {
+                            throw e.withDetail(
+                                    "the nodes have their availability back; tasks that have moved stay where they are. To drain all the same:"
+                                            + " belt node update --availability drain "
+                                            + String.join(" ", names));
+                        }
+                        names.forEach(name ->
+                                call.out().result(Result.of("node", name, "drained"), name));
+                    });
         }
     }
 
-    private static String line(NodeSummary node) {
+    private static PlannedChange planned(NodeSummary node) {
         return node.availability().equals("drain")
-                ? "= node " + node.hostname() + "  is drained"
-                : "~ node "
-                        + node.hostname()
-                        + "  availability "
-                        + node.availability()
-                        + " → drain";
+                ? PlannedChange.keep("node", node.hostname(), "is drained")
+                : PlannedChange.update(
+                        "node",
+                        node.hostname(),
+                        "availability " + node.availability() + " → drain");
     }
 }

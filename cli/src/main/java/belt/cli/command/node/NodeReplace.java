@@ -2,7 +2,7 @@ package belt.cli.command.node;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.command.op.LongChange;
@@ -15,8 +15,10 @@ import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.join.NodeReplacement;
+import belt.operations.plan.PlannedChange;
 import belt.operations.state.Journal;
 import belt.provider.Machine;
+import java.util.List;
 
 /// `belt node replace`.
 final class NodeReplace implements Command {
@@ -56,38 +58,39 @@ final class NodeReplace implements Command {
         NodeReplacement.requireDaemon(clusterContext, next);
         var guard =
                 new RelocationGuard(call, NodeReplacement.relocation(clusterContext, old, next));
-        if (call.planning()) {
-            call.out().plan("+ node " + next.name() + "  joins as a " + old.role());
-            call.out().plan("- node " + old.hostname() + "  its tasks move, and it leaves");
-        }
-        guard.show();
-        NodeReplacement.requireMovable(old, guard.relocation());
-        guard.ask();
-        if (call.planning()) {
-            return Exit.DONE;
-        }
-        call.prompt().confirm("Replace node " + old.hostname() + " by " + next.name() + "?");
-        run(
-                call,
-                clusterContext,
-                old.hostname(),
-                next,
-                each -> {
-                    each.progress().expect(2);
-                    each.run(old, next);
-                });
-        return Exit.DONE;
+        return Execution.of(
+                        call,
+                        List.of(
+                                PlannedChange.create(
+                                        "node", next.name(), "joins as a " + old.role()),
+                                PlannedChange.remove(
+                                        "node", old.hostname(), "its tasks move, and it leaves")))
+                .guarded(() -> {
+                    guard.show();
+                    NodeReplacement.requireMovable(old, guard.relocation());
+                    guard.ask();
+                })
+                .asking("Replace node " + old.hostname() + " by " + next.name() + "?")
+                .run(() ->
+                        run(
+                                call,
+                                clusterContext,
+                                old.hostname(),
+                                next,
+                                each -> {
+                                    each.progress().expect(2);
+                                    each.run(old, next);
+                                }));
     }
 
     /// The old node has left already. After an interruption in the last step something may be left to do.
     private static int finish(Call call, ClusterContext clusterContext, String old, Machine next)
             throws InterruptedException {
-        if (call.planning()) {
-            call.out().plan("= node " + next.name() + "  has the place of " + old);
-            return Exit.DONE;
-        }
-        run(call, clusterContext, old, next, each -> each.finish(old, next));
-        return Exit.DONE;
+        return Execution.of(
+                        call, PlannedChange.keep("node", next.name(), "has the place of " + old))
+                .run(() -> {
+                    run(call, clusterContext, old, next, each -> each.finish(old, next));
+                });
     }
 
     @FunctionalInterface

@@ -2,7 +2,7 @@ package belt.cli.command.node;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
@@ -12,6 +12,7 @@ import belt.core.BeltException;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.invocation.Risks;
+import belt.operations.plan.PlannedChange;
 import belt.operations.relocation.Forecast;
 import java.util.List;
 
@@ -41,20 +42,20 @@ final class NodeRm implements Command {
             var guard =
                     new RelocationGuard(
                             call, Forecast.of(manager.client()).remove(removable).result());
-            if (call.planning()) {
-                for (NodeSummary node : nodes) {
-                    call.out().plan("- node " + node.hostname());
-                    refusal(call, node);
-                }
-                guard.confirm();
-                return Exit.DONE;
-            }
-            guard.confirm();
-            for (NodeSummary node : nodes) {
-                remove(call, apis.changes(manager.client()), node);
-                call.out().result(Result.of("node", node.hostname(), "removed"), node.hostname());
-            }
-            return Exit.DONE;
+            return Execution.of(
+                            call, nodes, node -> PlannedChange.remove("node", node.hostname(), ""))
+                    .binding(nodes.stream().map(NodeSummary::id).toList())
+                    .noting(() -> nodes.forEach(node -> refusal(call, node)))
+                    .guarded(guard::confirm)
+                    .run(() -> {
+                        for (NodeSummary node : nodes) {
+                            remove(call, apis.changes(manager.client()), node);
+                            call.out()
+                                    .result(
+                                            Result.of("node", node.hostname(), "removed"),
+                                            node.hostname());
+                        }
+                    });
         }
     }
 

@@ -2,7 +2,7 @@ package belt.cli.command.node;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -13,6 +13,7 @@ import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.join.JoinProblem;
 import belt.operations.machine.ManagerRules;
+import belt.operations.plan.PlannedChange;
 import belt.operations.relocation.Forecast;
 import java.util.List;
 
@@ -56,14 +57,12 @@ final class NodeRole implements Command {
             Forecast forecast = Forecast.of(manager.client());
             nodes.forEach(node -> forecast.change(node, node.spec().put(role(), "Role")));
             new RelocationGuard(call, forecast.result()).show();
-            for (NodeSummary node : nodes) {
-                if (call.planning()) {
-                    call.out().plan(planLine(node));
-                } else {
-                    change(call, apis, manager.client(), node);
-                }
-            }
-            return Exit.DONE;
+            return Execution.of(call, nodes, this::planned)
+                    .run(() -> {
+                        for (NodeSummary node : nodes) {
+                            change(call, apis, manager.client(), node);
+                        }
+                    });
         }
     }
 
@@ -71,10 +70,11 @@ final class NodeRole implements Command {
         return up ? "manager" : "worker";
     }
 
-    private String planLine(NodeSummary node) {
+    private PlannedChange planned(NodeSummary node) {
         return node.role().equals(role())
-                ? "= node " + node.hostname() + "  is a " + role()
-                : "~ node " + node.hostname() + "  role " + node.role() + " → " + role();
+                ? PlannedChange.keep("node", node.hostname(), "is a " + role())
+                : PlannedChange.update(
+                        "node", node.hostname(), "role " + node.role() + " → " + role());
     }
 
     private void change(Call call, Apis apis, ClusterClient client, NodeSummary node)

@@ -2,7 +2,7 @@ package belt.cli.command.node;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
@@ -17,6 +17,7 @@ import belt.operations.api.Apis;
 import belt.operations.api.SpecDiff;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.machine.ManagerRules;
+import belt.operations.plan.PlannedChange;
 import belt.operations.relocation.Forecast;
 import java.util.List;
 import java.util.Map;
@@ -75,27 +76,40 @@ final class NodeUpdate implements Command {
             Forecast forecast = Forecast.of(manager.client());
             nodes.forEach(node -> forecast.change(node, changed(call, node.spec())));
             new RelocationGuard(call, forecast.result()).show();
-            for (NodeSummary node : nodes) {
-                JsonObject spec = changed(call, node.spec());
-                if (call.planning()) {
-                    List<String> lines = SpecDiff.lines(node.spec(), spec);
-                    call.out().plan((lines.isEmpty() ? "= node " : "~ node ") + node.hostname());
-                    lines.forEach(call.out()::plan);
-                    continue;
-                }
-                var rules = new ManagerRules(ClusterContext.of(call.invocation(), call.cluster()));
-                if (call.find(role).filter(wanted -> wanted == Role.MANAGER).isPresent()) {
-                    rules.add(node.hostname(), manager.client());
-                }
-                apis.changes(manager.client()).changeNode(node.id(), live -> changed(call, live));
-                if (call.find(role).filter(wanted -> wanted == Role.WORKER).isPresent()) {
-                    rules.remove(
-                            node.hostname(),
-                            () -> Quorum.awaitDemotion(call, manager.client(), node));
-                }
-                call.out().result(Result.of("node", node.hostname(), "updated"), node.hostname());
-            }
-            return Exit.DONE;
+            return Execution.of(
+                            call,
+                            nodes,
+                            node ->
+                                    PlannedChange.ofFields(
+                                            "node",
+                                            node.hostname(),
+                                            SpecDiff.lines(
+                                                    node.spec(), changed(call, node.spec()))))
+                    .run(() -> {
+                        for (NodeSummary node : nodes) {
+                            var rules =
+                                    new ManagerRules(
+                                            ClusterContext.of(call.invocation(), call.cluster()));
+                            if (call.find(role)
+                                    .filter(wanted -> wanted == Role.MANAGER)
+                                    .isPresent()) {
+                                rules.add(node.hostname(), manager.client());
+                            }
+                            apis.changes(manager.client())
+                                    .changeNode(node.id(), live -> changed(call, live));
+                            if (call.find(role)
+                                    .filter(wanted -> wanted == Role.WORKER)
+                                    .isPresent()) {
+                                rules.remove(
+                                        node.hostname(),
+                                        () -> Quorum.awaitDemotion(call, manager.client(), node));
+                            }
+                            call.out()
+                                    .result(
+                                            Result.of("node", node.hostname(), "updated"),
+                                            node.hostname());
+                        }
+                    });
         }
     }
 

@@ -2,7 +2,7 @@ package belt.cli.command.object;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
@@ -42,27 +42,24 @@ final class Put implements Command {
         try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
             ObjectPlan plan = ObjectPlan.of(objects, apis.manager().client());
             var guard = new RelocationGuard(call, plan.relocation(apis.manager().client()));
-            if (call.planning()) {
-                plan.lines().forEach(call.out()::plan);
-                guard.confirm();
-                return Exit.DONE;
-            }
-            if (!plan.changes()) {
-                call.out().nothingToDo();
-                return Exit.DONE;
-            }
-            plan.lines().forEach(call.out()::plan);
-            guard.confirm();
-            plan.run(call.invocation(), apis);
-            if (!call.has(detach) && !objects.services().isEmpty()) {
-                try (Progress progress = call.progress("put");
-                        var scope = call.interrupts().watching("belt service ls")) {
-                    scope.interruptible(true);
-                    new Convergence(call.invocation(), apis)
-                            .await(List.copyOf(objects.services().keySet()), progress, false);
-                }
-            }
-            return Exit.DONE;
+            return Execution.of(call, plan.planned())
+                    .unlessUnchanged(call.out()::nothingToDo)
+                    .showing(call.out()::plan)
+                    .guarded(guard::confirm)
+                    .run(() -> {
+                        plan.run(call.invocation(), apis);
+                        if (!call.has(detach) && !objects.services().isEmpty()) {
+                            try (Progress progress = call.progress("put");
+                                    var scope = call.interrupts().watching("belt service ls")) {
+                                scope.interruptible(true);
+                                new Convergence(call.invocation(), apis)
+                                        .await(
+                                                List.copyOf(objects.services().keySet()),
+                                                progress,
+                                                false);
+                            }
+                        }
+                    });
         }
     }
 

@@ -2,7 +2,7 @@ package belt.cli.command.object;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -13,6 +13,7 @@ import belt.operations.api.Apis;
 import belt.operations.object.ChangeRecorder;
 import belt.operations.object.ClusterObjects;
 import belt.operations.object.ObjectProblem;
+import belt.operations.plan.PlannedChange;
 import java.io.IOException;
 import java.nio.file.Files;
 
@@ -51,26 +52,24 @@ final class RecordCommand implements Command {
             objects = ChangeRecorder.record(apis.manager().client(), first);
         }
         String name = "changes of " + call.cluster().name() + " since change " + first;
-        if (call.planning()) {
-            call.out().plan("+ file " + file);
-            return Exit.DONE;
-        }
-        if (Files.exists(call.io().path(file))) {
-            call.prompt().confirm("Replace " + file + "?");
-        }
-        try {
-            AtomicFile.of(call.io().path(file))
-                    .withMode("rw-------")
-                    .write(new RecordedPlaybook(name, objects).text());
-        } catch (IOException e) {
-            throw new BeltException.InvalidInput(
-                            ObjectProblem.UNREADABLE,
-                            "cannot write " + file + ": " + FileFailure.reason(e),
-                            e)
-                    .withRemedy("name a file in a folder that you may write");
-        }
-        call.out().answer(Result.of("file", file));
-        call.out().next("belt play " + file);
-        return Exit.DONE;
+        return Execution.of(call, PlannedChange.create("file", file, ""))
+                .run(() -> {
+                    if (Files.exists(call.io().path(file))) {
+                        call.prompt().confirm("Replace " + file + "?");
+                    }
+                    try {
+                        AtomicFile.of(call.io().path(file))
+                                .withMode("rw-------")
+                                .write(new RecordedPlaybook(name, objects).text());
+                    } catch (IOException e) {
+                        throw new BeltException.InvalidInput(
+                                        ObjectProblem.UNREADABLE,
+                                        "cannot write " + file + ": " + FileFailure.reason(e),
+                                        e)
+                                .withRemedy("name a file in a folder that you may write");
+                    }
+                    call.out().answer(Result.of("file", file));
+                    call.out().next("belt play " + file);
+                });
     }
 }

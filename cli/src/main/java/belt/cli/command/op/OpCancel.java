@@ -2,7 +2,7 @@ package belt.cli.command.op;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
@@ -11,6 +11,7 @@ import belt.operations.api.Apis;
 import belt.operations.operation.ClusterOperation;
 import belt.operations.operation.OperationProblem;
 import belt.operations.operation.OperationRecords;
+import belt.operations.plan.PlannedChange;
 import belt.operations.power.InterruptedUpgrades;
 
 /// `belt op cancel`.
@@ -41,19 +42,11 @@ final class OpCancel implements Command {
                                 "a new CA cannot be cancelled: some nodes trust it already")
                         .withRemedy("belt op attach ca");
             }
-            String what =
-                    operation.seen() == null
-                            ? "~ " + operation.id() + "  roll its update back"
-                            : operation.state().active()
-                                    ? "~ operation " + operation.id() + "  end after its step"
-                                    : "- operation " + operation.id();
-            if (call.planning()) {
-                call.out().plan(what);
-                return Exit.DONE;
-            }
-            cancel(call, apis, records, operation);
-            call.out().result(Result.of("operation", operation.id(), "cancelled"));
-            return Exit.DONE;
+            return Execution.of(call, planned(operation))
+                    .run(() -> {
+                        cancel(call, apis, records, operation);
+                        call.out().result(Result.of("operation", operation.id(), "cancelled"));
+                    });
         }
     }
 
@@ -80,5 +73,16 @@ final class OpCancel implements Command {
             records.remove(operation);
             call.out().say("operation " + operation.id() + " is forgotten");
         }
+    }
+
+    private static PlannedChange planned(ClusterOperation operation) {
+        if (operation.seen() == null) {
+            String kind = operation.id().replaceFirst(" .*", "");
+            return PlannedChange.update(
+                    kind, operation.id().substring(kind.length()).strip(), "roll its update back");
+        }
+        return operation.state().active()
+                ? PlannedChange.update("operation", operation.id(), "end after its step")
+                : PlannedChange.remove("operation", operation.id(), "");
     }
 }

@@ -2,7 +2,7 @@ package belt.cli.command.operator;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
@@ -12,6 +12,7 @@ import belt.core.Words;
 import belt.operations.api.Apis;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.operator.Operators;
+import belt.operations.plan.PlannedChange;
 import belt.pki.Operator;
 import belt.pki.OperatorRole;
 import java.time.Duration;
@@ -59,20 +60,28 @@ final class OperatorCreate implements Command {
             throw new BeltException.InvalidInput(
                     RequestProblem.BAD_VALUE, "--days must be at least 1, not " + valid);
         }
-        if (call.planning()) {
-            call.out().plan("+ operator " + name + "  " + given + ", " + Words.count(valid, "day"));
-            return Exit.DONE;
-        }
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            var operators =
-                    new Operators(call.cluster(), apis, apis.manager().client(), call.io().clock());
-            Operators.Made made =
-                    operators.create(new Operator(name, given), Duration.ofDays(valid));
-            String folder = made.folder().toString();
-            call.out()
-                    .result(Result.of("operator", name, "created").with("folder", folder), folder);
-        }
-        call.out().next("belt operator ls");
-        return Exit.DONE;
+        return Execution.of(
+                        call,
+                        PlannedChange.create(
+                                "operator", name, given + ", " + Words.count(valid, "day")))
+                .run(() -> {
+                    try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
+                        var operators =
+                                new Operators(
+                                        call.cluster(),
+                                        apis,
+                                        apis.manager().client(),
+                                        call.io().clock());
+                        Operators.Made made =
+                                operators.create(new Operator(name, given), Duration.ofDays(valid));
+                        String folder = made.folder().toString();
+                        call.out()
+                                .result(
+                                        Result.of("operator", name, "created")
+                                                .with("folder", folder),
+                                        folder);
+                    }
+                    call.out().next("belt operator ls");
+                });
     }
 }

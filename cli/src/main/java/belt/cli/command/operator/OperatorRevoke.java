@@ -2,6 +2,7 @@ package belt.cli.command.operator;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
@@ -12,6 +13,7 @@ import belt.core.Words;
 import belt.operations.api.Apis;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.operator.Operators;
+import belt.operations.plan.PlannedChange;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -55,32 +57,32 @@ final class OperatorRevoke implements Command {
         }
     }
 
-    private static int revoke(Call call, Operators operators, String name) {
+    private static int revoke(Call call, Operators operators, String name)
+            throws InterruptedException {
         List<OperatorSummary> valid = operators.valid(name);
         if (valid.isEmpty()) {
             call.out().nothingToDo();
-        } else if (call.planning()) {
-            call.out()
-                    .plan(
-                            "- operator "
-                                    + name
-                                    + "  revoke "
-                                    + Words.count(valid.size(), "certificate"));
-        } else {
-            operators.revoke(valid);
-            call.out().result(Result.of("operator", name, "revoked"), name);
+            return Exit.DONE;
         }
-        return Exit.DONE;
+        return Execution.of(
+                        call,
+                        PlannedChange.remove(
+                                "operator",
+                                name,
+                                "revoke " + Words.count(valid.size(), "certificate")))
+                .run(() -> {
+                    operators.revoke(valid);
+                    call.out().result(Result.of("operator", name, "revoked"), name);
+                });
     }
 
-    private static int revokeFile(Call call, Operators operators, String file) {
+    private static int revokeFile(Call call, Operators operators, String file)
+            throws InterruptedException {
         X509Certificate found = operators.read(call.io().directory().resolve(file));
-        if (call.planning()) {
-            call.out().plan("- certificate " + file + "  revoke");
-        } else {
-            operators.revoke(found, System.getProperty("user.name", "operator"));
-            call.out().result(Result.of("certificate", file, "revoked"), file);
-        }
-        return Exit.DONE;
+        return Execution.of(call, PlannedChange.remove("certificate", file, "revoke"))
+                .run(() -> {
+                    operators.revoke(found, System.getProperty("user.name", "operator"));
+                    call.out().result(Result.of("certificate", file, "revoked"), file);
+                });
     }
 }

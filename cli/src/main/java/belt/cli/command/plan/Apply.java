@@ -3,8 +3,10 @@ package belt.cli.command.plan;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.CommandRunner;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
+import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.core.ShellWords;
@@ -37,16 +39,13 @@ final class Apply implements Command {
     }
 
     @Override
-    public int run(Call call) {
+    public int run(Call call) throws InterruptedException {
         Path file = call.io().path(call.argument(0));
         SavedPlan plan = SavedPlan.read(file);
         var inputs = new PlanInputs(file);
         requireItsCluster(call, plan);
         Planner.Result now =
-                inputs.collect(
-                        plan.words(),
-                        call.io(),
-                        () -> new Planner(runner).plan(plan.words(), call.io(), plan.cluster()));
+                new Planner(runner).plan(plan.words(), call.io(), plan.cluster(), inputs);
         if (!now.made()) {
             return now.exit();
         }
@@ -57,24 +56,24 @@ final class Apply implements Command {
         }
         requireSame(plan, now.lines(), call.argument(0));
         requireSameInputs(call, plan, inputs);
-        if (call.planning()) {
-            now.lines().forEach(call.out()::plan);
-            return Exit.DONE;
-        }
-        Map<String, String> env = Planner.environment(call.io(), plan.cluster());
-        env.put(Globals.YES.variable(), "true");
-        env.put(Globals.OUTPUT.variable(), call.get(Globals.OUTPUT));
-        if (call.given(Globals.QUIET)) {
-            env.put(Globals.QUIET.variable(), "true");
-        }
-        if (call.given(Globals.ACCEPT_RISK)) {
-            env.put(
-                    Globals.ACCEPT_RISK.variable(),
-                    call.get(Globals.ACCEPT_RISK).stream()
-                            .map(Risk::word)
-                            .collect(Collectors.joining(",")));
-        }
-        return runner.run(plan.words(), call.io().withEnv(env));
+        return Execution.planned(call, List::of)
+                .noting(() -> now.print(call.out()))
+                .exit(() -> {
+                    Map<String, String> env = Planner.environment(call.io(), plan.cluster());
+                    env.put(Globals.YES.variable(), "true");
+                    env.put(Globals.OUTPUT.variable(), call.get(Globals.OUTPUT));
+                    if (call.given(Globals.QUIET)) {
+                        env.put(Globals.QUIET.variable(), "true");
+                    }
+                    if (call.given(Globals.ACCEPT_RISK)) {
+                        env.put(
+                                Globals.ACCEPT_RISK.variable(),
+                                call.get(Globals.ACCEPT_RISK).stream()
+                                        .map(Risk::word)
+                                        .collect(Collectors.joining(",")));
+                    }
+                    return runner.run(plan.words(), call.io().withEnv(env));
+                });
     }
 
     private static void requireItsCluster(Call call, SavedPlan plan) {
@@ -117,7 +116,8 @@ final class Apply implements Command {
     }
 
     private static void requireSame(SavedPlan plan, List<String> now, String file) {
-        if (now.equals(plan.lines())) {
+        // releases differ in how they align
+        if (words(now).equals(words(plan.lines()))) {
             return;
         }
         var more = new ArrayList<>(now);
@@ -129,5 +129,9 @@ final class Apply implements Command {
         more.stream().limit(SHOWN).forEach(line -> lines.add("now:  " + line));
         fewer.stream().limit(SHOWN).forEach(line -> lines.add("then: " + line));
         throw outdated(plan, file).withDetail(String.join("\n", lines));
+    }
+
+    private static List<String> words(List<String> lines) {
+        return lines.stream().map(line -> line.strip().replaceAll(" +", " ")).toList();
     }
 }

@@ -6,6 +6,7 @@ import belt.cli.command.CommandRunner;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.operations.state.SecretWords;
@@ -54,9 +55,8 @@ final class PlanCommand implements Command {
         String cluster = call.find(Globals.CONTEXT).or(() -> call.workspace().active()).orElse("");
         Path file = call.io().path(call.find(save).orElse(""));
         var inputs = new PlanInputs(file);
-        Planner.Result result =
-                inputs.collect(command, call.io(), () -> planner.plan(command, call.io(), cluster));
-        result.lines().forEach(call.out()::plan);
+        Planner.Result result = planner.plan(command, call.io(), cluster, inputs);
+        result.print(call.out());
         if (!result.made()) {
             return result.exit();
         }

@@ -3,7 +3,10 @@ package belt.cli.command.plan;
 import belt.cli.command.CommandRunner;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
+import belt.cli.command.PlanInputs;
+import belt.cli.output.Out;
 import belt.cli.term.Io;
+import belt.operations.plan.PlannedChange;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -18,14 +21,25 @@ record Planner(CommandRunner runner) {
     /// What a command would do.
     ///
     /// @param exit its exit code: {@link Exit#CHANGES} if it would change something
-    /// @param lines as it prints them
-    record Result(int exit, List<String> lines) {
+    /// @param lines all that it prints
+    record Result(int exit, List<PlannedChange> changes, List<String> lines) {
+        /// Prints it as the command did, or its changes for a program.
+        void print(Out out) {
+            if (out.structured()) {
+                out.expectResults();
+                changes.forEach(out::plan);
+            } else {
+                lines.forEach(out::remark);
+                out.pending(exit == Exit.CHANGES);
+            }
+        }
+
         boolean made() {
             return exit == Exit.DONE || exit == Exit.CHANGES;
         }
     }
 
-    Result plan(List<String> words, Io io, String cluster) {
+    Result plan(List<String> words, Io io, String cluster, PlanInputs inputs) {
         var text = new ByteArrayOutputStream();
         Map<String, String> env = environment(io, cluster);
         env.put(Globals.PLAN.variable(), "true");
@@ -33,8 +47,9 @@ record Planner(CommandRunner runner) {
         env.put(Globals.OUTPUT.variable(), "table");
         Io planning =
                 io.withEnv(env).withOutput(new PrintStream(text, false, StandardCharsets.UTF_8));
-        int exit = runner.run(words, planning);
-        return new Result(exit, text.toString(StandardCharsets.UTF_8).lines().toList());
+        int exit = inputs.collect(words, io, () -> runner.run(words, planning));
+        return new Result(
+                exit, inputs.changes(), text.toString(StandardCharsets.UTF_8).lines().toList());
     }
 
     /// The cluster stays the one that the plan was made for.

@@ -2,12 +2,13 @@ package belt.cli.command.play;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
 import belt.cli.command.inventory.MachineInventory;
-import belt.cli.command.plan.PlanInputs;
 import belt.cli.output.View;
 import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
@@ -16,6 +17,7 @@ import belt.core.Outcome;
 import belt.operations.api.NodeSelection;
 import belt.operations.machine.OutcomeSummary;
 import belt.operations.machine.Rollout;
+import belt.operations.plan.PlannedChange;
 import belt.operations.state.StateProblem;
 import belt.playbooks.inventory.Inventory;
 import belt.playbooks.inventory.InventoryFile;
@@ -158,76 +160,82 @@ final class Play implements Command {
         }
         Optional<Inventory> file = inventoryFile(call);
         List<Machine> chosen = machines(call, playbook, file.orElse(null));
-        if (call.planning()) {
-            PlanInputs.add(chosen.stream().map(Machine::name).toList());
-            PlanInputs.addFiles(
-                    call.io().path(call.argument(0)).resolveSibling(".").normalize(),
-                    PARTS.asMatchPredicate());
-            tasks.forEach(task -> call.out().plan("~ task " + task.play() + ": " + task.task()));
-            return Exit.DONE;
-        }
-        Inventory known = file.isPresent() ? file.get() : inventory(call);
-        List<Machine> machines = limited(call, chosen, known);
-        List<String> names = machines.stream().map(Machine::name).toList();
-        if (call.has(listHosts)) {
-            PlayLists.hosts(call, playbook.hosts(known.with(names)));
-            return Exit.DONE;
-        }
-        for (String hosts : playbook.unmatched(known.with(names))) {
-            String hint = Nearest.hint(hosts, names);
-            call.out()
-                    .warn(
-                            "none of the chosen machines matches hosts: "
-                                    + hosts
-                                    + (hint.isEmpty() ? "" : "; " + hint));
-        }
-        var options =
-                new PlayRunner.Options(
-                        call.has(check),
-                        call.has(diff),
-                        variables,
-                        words(call, tags),
-                        words(call, skipTags),
-                        known,
-                        environment(call),
-                        Math.max(1, call.find(forks).orElse(call.get(Globals.PARALLEL))),
-                        call.interrupts(),
-                        wanted(call));
+        return Execution.of(
+                        call,
+                        tasks,
+                        task -> PlannedChange.update("task", task.play() + ": " + task.task(), ""))
+                .binding(chosen.stream().map(Machine::name).toList())
+                .noting(() ->
+                        PlanInputs.addFiles(
+                                call.io().path(call.argument(0)).resolveSibling(".").normalize(),
+                                PARTS.asMatchPredicate()))
+                .run(() -> {
+                    Inventory known = file.isPresent() ? file.get() : inventory(call);
+                    List<Machine> machines = limited(call, chosen, known);
+                    List<String> names = machines.stream().map(Machine::name).toList();
+                    if (call.has(listHosts)) {
+                        PlayLists.hosts(call, playbook.hosts(known.with(names)));
+                        return;
+                    }
+                    for (String hosts : playbook.unmatched(known.with(names))) {
+                        String hint = Nearest.hint(hosts, names);
+                        call.out()
+                                .warn(
+                                        "none of the chosen machines matches hosts: "
+                                                + hosts
+                                                + (hint.isEmpty() ? "" : "; " + hint));
+                    }
+                    var options =
+                            new PlayRunner.Options(
+                                    call.has(check),
+                                    call.has(diff),
+                                    variables,
+                                    words(call, tags),
+                                    words(call, skipTags),
+                                    known,
+                                    environment(call),
+                                    Math.max(
+                                            1, call.find(forks).orElse(call.get(Globals.PARALLEL))),
+                                    call.interrupts(),
+                                    wanted(call));
 
-        try (var _ = call.interrupts().during(call.again())) {
-            List<Recap> recaps;
-            if (machines.isEmpty()) {
-                recaps =
-                        new PlayRunner(new StepRunner(BundleCarrier.upload()), Play::nobody)
-                                .run(
-                                        playbook,
-                                        List.of(),
-                                        List.of(),
-                                        options,
-                                        event -> show(call, event));
-            } else {
-                var logins = new PlayLogins(call, machines);
-                var runner = new PlayRunner(new StepRunner(BundleCarrier.upload()), logins);
-                recaps =
-                        Rollout.everywhere(call.invocation())
-                                .run(
-                                        List.of(machines),
-                                        some ->
-                                                runner.run(
-                                                        playbook,
-                                                        PlayLogins.targets(some),
-                                                        logins.beside(some),
-                                                        options,
-                                                        event -> show(call, event)),
-                                        recap -> recap.failure().isPresent());
-            }
-            call.out().list(recapView(), recaps);
-            if (recaps.stream().allMatch(Recap::nothingToDo)) {
-                call.out().say("nothing to do");
-            }
-            fail(call, names, recaps);
-        }
-        return Exit.DONE;
+                    try (var _ = call.interrupts().during(call.again())) {
+                        List<Recap> recaps;
+                        if (machines.isEmpty()) {
+                            recaps =
+                                    new PlayRunner(
+                                                    new StepRunner(BundleCarrier.upload()),
+                                                    Play::nobody)
+                                            .run(
+                                                    playbook,
+                                                    List.of(),
+                                                    List.of(),
+                                                    options,
+                                                    event -> show(call, event));
+                        } else {
+                            var logins = new PlayLogins(call, machines);
+                            var runner =
+                                    new PlayRunner(new StepRunner(BundleCarrier.upload()), logins);
+                            recaps =
+                                    Rollout.everywhere(call.invocation())
+                                            .run(
+                                                    List.of(machines),
+                                                    some ->
+                                                            runner.run(
+                                                                    playbook,
+                                                                    PlayLogins.targets(some),
+                                                                    logins.beside(some),
+                                                                    options,
+                                                                    event -> show(call, event)),
+                                                    recap -> recap.failure().isPresent());
+                        }
+                        call.out().list(recapView(), recaps);
+                        if (recaps.stream().allMatch(Recap::nothingToDo)) {
+                            call.out().say("nothing to do");
+                        }
+                        fail(call, names, recaps);
+                    }
+                });
     }
 
     /// A task on `localhost` finds `belt` although it is not installed, and that works on the same cluster.

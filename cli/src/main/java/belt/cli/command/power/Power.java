@@ -2,7 +2,7 @@ package belt.cli.command.power;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
@@ -19,6 +19,7 @@ import belt.operations.machine.HostRequirements;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
 import belt.operations.operation.OperationRecorder;
+import belt.operations.plan.PlannedChange;
 import belt.operations.power.Managers;
 import belt.operations.power.Outage;
 import belt.operations.power.PowerChange;
@@ -71,51 +72,58 @@ final class Power implements Command {
         List<Machine> machines =
                 NodeSelection.among(
                         call.invocation(), clusterContext.cluster(), call.arguments(), all);
-        if (call.planning()) {
-            machines.forEach(machine ->
-                    call.out()
-                            .plan(
-                                    isStopped(machine)
-                                            ? "= machine " + machine.name() + "  is stopped"
-                                            : "~ machine "
-                                                    + machine.name()
-                                                    + "  "
-                                                    + change.word()));
-            confirm(
-                    call,
-                    clusterContext,
-                    machines,
-                    managers(call, clusterContext),
-                    machines.size() == all.size());
-            return Exit.DONE;
-        }
-        HostRequirements.of(clusterContext.provider())
-                .requireNoBlocker(call.invocation(), clusterContext.provider());
-        confirm(call, clusterContext, machines);
-        Managers managers = managers(call, clusterContext);
-        confirm(call, clusterContext, machines, managers, machines.size() == all.size());
-        OperationRecorder.Work work =
-                progress -> {
-                    progress.expect(machines.size());
-                    List<Outcome<Machine>> outcomes =
-                            new PowerRun(clusterContext, progress).run(change, machines, managers);
-                    OutcomeSummary.remember(clusterContext.cluster(), outcomes);
-                    OutcomeSummary.values(outcomes)
-                            .forEach(machine ->
-                                    call.out()
-                                            .result(
-                                                    Result.of(
-                                                            "machine",
-                                                            machine.name(),
-                                                            change.done())));
-                    OutcomeSummary.require(outcomes, "were not " + change.done());
-                };
-        if (change == PowerChange.STOP && managers.lossWithout(names(machines)).isPresent()) {
-            LongChange.runUnrecorded(call, clusterContext, call.again(), change.word(), work);
-        } else {
-            LongChange.run(call, clusterContext, call.again(), change.word(), work);
-        }
-        return Exit.DONE;
+        return Execution.of(
+                        call,
+                        machines,
+                        machine ->
+                                isStopped(machine)
+                                        ? PlannedChange.keep(
+                                                "machine", machine.name(), "is stopped")
+                                        : PlannedChange.update(
+                                                "machine", machine.name(), change.word()))
+                .noting(() ->
+                        confirm(
+                                call,
+                                clusterContext,
+                                machines,
+                                managers(call, clusterContext),
+                                machines.size() == all.size()))
+                .run(() -> {
+                    HostRequirements.of(clusterContext.provider())
+                            .requireNoBlocker(call.invocation(), clusterContext.provider());
+                    confirm(call, clusterContext, machines);
+                    Managers managers = managers(call, clusterContext);
+                    confirm(
+                            call,
+                            clusterContext,
+                            machines,
+                            managers,
+                            machines.size() == all.size());
+                    OperationRecorder.Work work =
+                            progress -> {
+                                progress.expect(machines.size());
+                                List<Outcome<Machine>> outcomes =
+                                        new PowerRun(clusterContext, progress)
+                                                .run(change, machines, managers);
+                                OutcomeSummary.remember(clusterContext.cluster(), outcomes);
+                                OutcomeSummary.values(outcomes)
+                                        .forEach(machine ->
+                                                call.out()
+                                                        .result(
+                                                                Result.of(
+                                                                        "machine",
+                                                                        machine.name(),
+                                                                        change.done())));
+                                OutcomeSummary.require(outcomes, "were not " + change.done());
+                            };
+                    if (change == PowerChange.STOP
+                            && managers.lossWithout(names(machines)).isPresent()) {
+                        LongChange.runUnrecorded(
+                                call, clusterContext, call.again(), change.word(), work);
+                    } else {
+                        LongChange.run(call, clusterContext, call.again(), change.word(), work);
+                    }
+                });
     }
 
     private boolean isStopped(Machine machine) {

@@ -2,7 +2,7 @@ package belt.cli.command.power;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Spec;
 import belt.cli.command.op.LongChange;
@@ -48,31 +48,26 @@ final class Resize implements Command {
                         words,
                         MachineOperations.refreshed(clusterContext, false));
         ResizePlan plan = ResizePlan.of(clusterContext, chosen, size);
-        if (call.planning()) {
-            plan.lines().forEach(call.out()::plan);
-            confirmedOrder(call, clusterContext, plan);
-            call.out().plan(plan.cost());
-            return Exit.DONE;
-        }
-        plan.lines().forEach(call.out()::applied);
-        if (plan.changes().isEmpty()) {
-            call.out().nothingToDo();
-            return Exit.DONE;
-        }
-        HostRequirements.of(clusterContext.provider())
-                .requireNoBlocker(call.invocation(), clusterContext.provider());
-        confirm(call, clusterContext, plan);
-        ResizeOrder order = confirmedOrder(call, clusterContext, plan);
-        LongChange.run(
-                call,
-                clusterContext,
-                call.again(),
-                "resize",
-                progress -> {
-                    progress.expect(plan.changes().size());
-                    new ResizeRun(clusterContext, progress).run(order);
+        return Execution.of(call, plan.planned())
+                .showing(call.out()::applied)
+                .unlessUnchanged(call.out()::nothingToDo)
+                .noting(() -> confirmedOrder(call, clusterContext, plan))
+                .noting(() -> call.out().remark(plan.cost()))
+                .run(() -> {
+                    HostRequirements.of(clusterContext.provider())
+                            .requireNoBlocker(call.invocation(), clusterContext.provider());
+                    confirm(call, clusterContext, plan);
+                    ResizeOrder order = confirmedOrder(call, clusterContext, plan);
+                    LongChange.run(
+                            call,
+                            clusterContext,
+                            call.again(),
+                            "resize",
+                            progress -> {
+                                progress.expect(plan.changes().size());
+                                new ResizeRun(clusterContext, progress).run(order);
+                            });
                 });
-        return Exit.DONE;
     }
 
     private static void confirm(Call call, ClusterContext clusterContext, ResizePlan plan) {

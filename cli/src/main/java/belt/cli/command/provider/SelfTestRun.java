@@ -1,11 +1,14 @@
 package belt.cli.command.provider;
 
 import belt.cli.command.Call;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.output.View;
 import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import belt.operations.invocation.Risk;
+import belt.operations.plan.PlannedChange;
+import belt.operations.plan.PlannedChange.Action;
 import belt.operations.state.StateProblem;
 import belt.provider.MachineProvider;
 import belt.provider.MachineSpec;
@@ -44,38 +47,43 @@ record SelfTestRun(Call call, ProviderType type, ProviderContext context, Option
     int run() throws InterruptedException {
         String size = wanted.size().isPresent() ? wanted.size().get() : cheapest();
         String what = "two machines of size " + size + " at provider " + type.name();
-        if (call.planning()) {
-            call.out().plan("± " + what);
-            return Exit.DONE;
-        }
-        String question = "Make " + what + ", and remove them again?";
-        if (type.options().stream().anyMatch(ProviderOption::secret)) {
-            call.prompt().confirm(question, Risk.COST);
-        } else {
-            call.prompt().confirm(question);
-        }
-        var spec =
-                MachineSpec.of(size, SshKeyPair.generate("belt-self-test").publicLine())
-                        .withRegion(wanted.region())
-                        .withImage(wanted.image());
-        Path folder = folder();
-        try {
-            var test =
-                    new SelfTest(type, context, spec, wanted.otherSize(), folder, wanted.timeout());
-            boolean rows = call.out().structured();
-            List<Step.Finding> findings =
-                    test.run(finding -> {
-                        if (!rows) {
-                            call.out().line(line(finding));
+        return Execution.of(call, PlannedChange.of(Action.TRY, "machine", "", what))
+                .exit(() -> {
+                    String question = "Make " + what + ", and remove them again?";
+                    if (type.options().stream().anyMatch(ProviderOption::secret)) {
+                        call.prompt().confirm(question, Risk.COST);
+                    } else {
+                        call.prompt().confirm(question);
+                    }
+                    var spec =
+                            MachineSpec.of(size, SshKeyPair.generate("belt-self-test").publicLine())
+                                    .withRegion(wanted.region())
+                                    .withImage(wanted.image());
+                    Path folder = folder();
+                    try {
+                        var test =
+                                new SelfTest(
+                                        type,
+                                        context,
+                                        spec,
+                                        wanted.otherSize(),
+                                        folder,
+                                        wanted.timeout());
+                        boolean rows = call.out().structured();
+                        List<Step.Finding> findings =
+                                test.run(finding -> {
+                                    if (!rows) {
+                                        call.out().line(line(finding));
+                                    }
+                                });
+                        if (rows) {
+                            call.out().list(view(), findings);
                         }
-                    });
-            if (rows) {
-                call.out().list(view(), findings);
-            }
-            return verdict(findings);
-        } finally {
-            remove(folder);
-        }
+                        return verdict(findings);
+                    } finally {
+                        remove(folder);
+                    }
+                });
     }
 
     private int verdict(List<Step.Finding> findings) {

@@ -2,10 +2,9 @@ package belt.cli.command.resource;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.cli.command.plan.PlanInputs;
 import belt.cli.command.service.KeyValues;
 import belt.cli.output.Result;
 import belt.client.JsonObject;
@@ -16,6 +15,7 @@ import belt.core.Words;
 import belt.operations.api.Apis;
 import belt.operations.file.FileProblem;
 import belt.operations.invocation.RequestProblem;
+import belt.operations.plan.PlannedChange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -59,23 +59,19 @@ final class FileCreate implements Command {
                         .put(name, "Name")
                         .put(KeyValues.of(call.get(label)), "Labels")
                         .put(Base64.getEncoder().encodeToString(content), "Data");
-        if (call.planning()) {
-            PlanInputs.add(spec);
-            call.out()
-                    .plan(
-                            "+ "
-                                    + kind.word()
-                                    + " "
-                                    + name
-                                    + "  "
-                                    + Words.count(content.length, "byte"));
-            return Exit.DONE;
-        }
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            String id = apis.changes(apis.manager().client()).createFile(kind, spec);
-            call.out().result(Result.of(kind.word(), name, "created").with("id", id), id);
-            return Exit.DONE;
-        }
+        return Execution.of(
+                        call,
+                        PlannedChange.create(
+                                kind.word(), name, Words.count(content.length, "byte")))
+                .binding(spec)
+                .run(() -> {
+                    try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
+                        String id = apis.changes(apis.manager().client()).createFile(kind, spec);
+                        call.out()
+                                .result(Result.of(kind.word(), name, "created").with("id", id), id);
+                        return;
+                    }
+                });
     }
 
     private byte[] content(Call call) {

@@ -2,10 +2,9 @@ package belt.cli.command.resource;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.cli.command.plan.PlanInputs;
 import belt.cli.command.service.KeyValues;
 import belt.cli.output.Result;
 import belt.client.JsonObject;
@@ -67,15 +66,14 @@ final class NetworkCreate implements Command {
         call.find(subnet)
                 .ifPresent(range ->
                         body.put(List.of(Map.of("Subnet", range.toString())), "IPAM", "Config"));
-        if (call.planning()) {
-            PlanInputs.add(body);
-            new StackStep.CreateNetwork(name, body).lines().forEach(call.out()::plan);
-            return Exit.DONE;
-        }
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            String id = apis.changes(apis.manager().client()).createNetwork(body);
-            call.out().result(Result.of("network", name, "created").with("id", id), id);
-            return Exit.DONE;
-        }
+        return Execution.of(call, new StackStep.CreateNetwork(name, body).planned())
+                .binding(body)
+                .run(() -> {
+                    try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
+                        String id = apis.changes(apis.manager().client()).createNetwork(body);
+                        call.out().result(Result.of("network", name, "created").with("id", id), id);
+                        return;
+                    }
+                });
     }
 }

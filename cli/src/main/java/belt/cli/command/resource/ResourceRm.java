@@ -2,7 +2,7 @@ package belt.cli.command.resource;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
@@ -10,6 +10,7 @@ import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
 import belt.operations.object.ObjectProblem;
+import belt.operations.plan.PlannedChange;
 import belt.operations.service.Resource;
 import belt.operations.service.ResourceKind;
 import java.util.List;
@@ -38,19 +39,19 @@ record ResourceRm(ResourceKind kind) implements Command {
                             .toList();
             List<ServiceSummary> services = client.services();
             named.forEach(each -> requireUnused(each, services));
-            for (Resource each : named) {
-                if (call.planning()) {
-                    call.out().plan("- " + kind.word() + " " + each.name());
-                } else {
-                    kind.remove(apis.changes(client), each);
-                    call.out()
-                            .result(
-                                    Result.of(kind.word(), each.name(), "removed")
-                                            .with("id", each.id()),
-                                    each.name());
-                }
-            }
-            return Exit.DONE;
+            return Execution.of(
+                            call, named, each -> PlannedChange.remove(kind.word(), each.name(), ""))
+                    .binding(named.stream().map(Resource::id).toList())
+                    .run(() -> {
+                        for (Resource each : named) {
+                            kind.remove(apis.changes(client), each);
+                            call.out()
+                                    .result(
+                                            Result.of(kind.word(), each.name(), "removed")
+                                                    .with("id", each.id()),
+                                            each.name());
+                        }
+                    });
         }
     }
 

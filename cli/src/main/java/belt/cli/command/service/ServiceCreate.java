@@ -2,11 +2,10 @@ package belt.cli.command.service;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.cli.command.plan.PlanInputs;
 import belt.cli.output.Result;
 import belt.client.JsonObject;
 import belt.client.ServiceDraft;
@@ -16,6 +15,7 @@ import belt.core.Constraint;
 import belt.operations.api.Apis;
 import belt.operations.compose.EnvFile;
 import belt.operations.invocation.RequestProblem;
+import belt.operations.plan.PlannedChange;
 import belt.operations.service.ResourceKind;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,32 +102,30 @@ final class ServiceCreate implements Command {
     public int run(Call call) throws InterruptedException {
         JsonObject wanted = wanted(call);
         warnOfLateOptions(call);
-        if (call.planning()) {
-            PlanInputs.add(wanted);
-            call.out().plan(planLine(wanted));
-            return Exit.DONE;
-        }
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            Apis.Reached manager = apis.manager();
-            String id =
-                    apis.changes(manager.client())
-                            .createService(
-                                    ResourceKind.requireFileIds(manager.client(), wanted),
-                                    ServiceFlags.login(call, registryAuth, wanted));
-            // without --name the cluster chooses one
-            String made = wanted.text("Name").isEmpty() ? id : wanted.text("Name");
-            call.out().result(Result.of("service", made, "created").with("id", id), id);
-            if (!call.has(detach)) {
-                new ConvergenceDisplay(call, apis).await(List.of(id));
-            }
-        }
-        return Exit.DONE;
+        return Execution.of(call, planned(wanted))
+                .binding(wanted)
+                .run(() -> {
+                    try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
+                        Apis.Reached manager = apis.manager();
+                        String id =
+                                apis.changes(manager.client())
+                                        .createService(
+                                                ResourceKind.requireFileIds(
+                                                        manager.client(), wanted),
+                                                ServiceFlags.login(call, registryAuth, wanted));
+                        // without --name the cluster chooses one
+                        String made = wanted.text("Name").isEmpty() ? id : wanted.text("Name");
+                        call.out().result(Result.of("service", made, "created").with("id", id), id);
+                        if (!call.has(detach)) {
+                            new ConvergenceDisplay(call, apis).await(List.of(id));
+                        }
+                    }
+                });
     }
 
-    private static String planLine(JsonObject wanted) {
+    private static PlannedChange planned(JsonObject wanted) {
         ServiceDraft draft = ServiceDraft.of(wanted);
-        var text = new StringBuilder("+ service ");
-        text.append(draft.name().isEmpty() ? "(a name is made up)" : draft.name()).append("  ");
+        var text = new StringBuilder();
         text.append(draft.exec() ? String.join(" ", draft.command()) : draft.image());
         text.append(", ").append(ServiceSummary.describeMode(wanted));
         draft.ports()
@@ -137,7 +135,10 @@ final class ServiceCreate implements Command {
                                 .append(port.target())
                                 .append('/')
                                 .append(port.protocol()));
-        return text.toString();
+        return PlannedChange.create(
+                "service",
+                draft.name().isEmpty() ? "(a name is made up)" : draft.name(),
+                text.toString());
     }
 
     /// As with docker, words behind the image belong to the container. Warns if options of belt are among them.

@@ -2,12 +2,13 @@ package belt.cli.command.service;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.operations.api.Apis;
+import belt.operations.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,19 +29,21 @@ final class ServiceRm implements Command {
             for (String name : call.arguments()) {
                 services.add(ServiceNames.require(client, name));
             }
-            if (call.planning()) {
-                services.forEach(service -> call.out().plan("- service " + service.name()));
-                return Exit.DONE;
-            }
-            for (int i = 0; i < services.size(); i++) {
-                apis.changes(client).removeService(services.get(i).id());
-                call.out()
-                        .result(
-                                Result.of("service", services.get(i).name(), "removed")
-                                        .with("id", services.get(i).id()),
-                                call.argument(i));
-            }
-            return Exit.DONE;
+            return Execution.of(
+                            call,
+                            services,
+                            service -> PlannedChange.remove("service", service.name(), ""))
+                    .binding(services.stream().map(ServiceSummary::id).toList())
+                    .run(() -> {
+                        for (int i = 0; i < services.size(); i++) {
+                            apis.changes(client).removeService(services.get(i).id());
+                            call.out()
+                                    .result(
+                                            Result.of("service", services.get(i).name(), "removed")
+                                                    .with("id", services.get(i).id()),
+                                            call.argument(i));
+                        }
+                    });
         }
     }
 }

@@ -2,7 +2,7 @@ package belt.cli.command.service;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -11,6 +11,7 @@ import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
+import belt.operations.plan.PlannedChange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,45 +47,48 @@ final class ServiceScale implements Command {
             for (String name : specs.keySet()) { // check all before changing the first
                 services.put(name, requireReplicated(client, name));
             }
-            for (Map.Entry<String, ServiceSummary> each : services.entrySet()) {
-                String name = each.getKey();
-                ServiceSummary service = each.getValue();
-                long replicas = specs.getOrDefault(name, service.desired());
-                if (call.planning()) {
-                    call.out().plan(plan(service, replicas));
-                    continue;
-                }
-                apis.changes(client)
-                        .changeService(
-                                service.id(),
-                                spec -> spec.put(replicas, "Mode", "Replicated", "Replicas"));
-                call.out()
-                        .result(
-                                Result.of("service", service.name(), "scaled")
-                                        .with("id", service.id())
-                                        .with("replicas", replicas),
-                                name + " scaled to " + replicas);
-            }
-            if (call.planning()) {
-                return Exit.DONE;
-            }
-            call.io().out().flush();
-            if (!call.has(detach)) {
-                new ConvergenceDisplay(call, apis).await(List.copyOf(specs.keySet()));
-            }
-            return Exit.DONE;
+            return Execution.of(
+                            call,
+                            services.entrySet(),
+                            each -> planned(each.getValue(), specs.getOrDefault(each.getKey(), 0L)))
+                    .run(() -> {
+                        for (Map.Entry<String, ServiceSummary> each : services.entrySet()) {
+                            String name = each.getKey();
+                            ServiceSummary service = each.getValue();
+                            long replicas = specs.getOrDefault(name, service.desired());
+
+                            apis.changes(client)
+                                    .changeService(
+                                            service.id(),
+                                            spec ->
+                                                    spec.put(
+                                                            replicas,
+                                                            "Mode",
+                                                            "Replicated",
+                                                            "Replicas"));
+                            call.out()
+                                    .result(
+                                            Result.of("service", service.name(), "scaled")
+                                                    .with("id", service.id())
+                                                    .with("replicas", replicas),
+                                            name + " scaled to " + replicas);
+                        }
+
+                        call.io().out().flush();
+                        if (!call.has(detach)) {
+                            new ConvergenceDisplay(call, apis).await(List.copyOf(specs.keySet()));
+                        }
+                    });
         }
     }
 
-    private static String plan(ServiceSummary service, long replicas) {
+    private static PlannedChange planned(ServiceSummary service, long replicas) {
         return service.desired() == replicas
-                ? "= service " + service.name() + "  has " + replicas + " replicas"
-                : "~ service "
-                        + service.name()
-                        + "  replicas "
-                        + service.desired()
-                        + " → "
-                        + replicas;
+                ? PlannedChange.keep("service", service.name(), "has " + replicas + " replicas")
+                : PlannedChange.update(
+                        "service",
+                        service.name(),
+                        "replicas " + service.desired() + " → " + replicas);
     }
 
     private static ServiceSummary requireReplicated(ClusterClient client, String name) {

@@ -5,10 +5,9 @@ import static belt.cli.command.service.ServiceFlags.task;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.cli.command.plan.PlanInputs;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
@@ -20,6 +19,7 @@ import belt.operations.api.Apis;
 import belt.operations.api.SpecDiff;
 import belt.operations.compose.CommandWords;
 import belt.operations.invocation.RequestProblem;
+import belt.operations.plan.PlannedChange;
 import belt.operations.service.ResourceKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,40 +95,35 @@ final class ServiceUpdate implements Command {
                     call.has(rollback)
                             ? seen.document().object("PreviousSpec")
                             : changed(call, client, seen, seen.spec());
-            if (call.planning()) {
-                PlanInputs.add(spec.object("TaskTemplate"));
-                plan(call, seen, spec);
-                return Exit.DONE;
-            }
-            if (call.has(rollback)) {
-                apis.changes(client).rollbackService(seen);
-            } else {
-                apis.changes(client)
-                        .changeService(
-                                seen.id(),
-                                live -> changed(call, client, seen, live),
-                                ServiceFlags.login(call, registryAuth, spec));
-            }
-            call.out()
-                    .result(
-                            Result.of("service", seen.name(), "updated").with("id", seen.id()),
-                            name);
-            call.io().out().flush();
-            if (!call.has(detach)) {
-                new ConvergenceDisplay(call, apis).await(List.of(seen.id()));
-            }
-            return Exit.DONE;
+            return Execution.of(call, planned(seen, spec))
+                    .binding(List.of(seen.id(), spec.object("TaskTemplate")))
+                    .run(() -> {
+                        if (call.has(rollback)) {
+                            apis.changes(client).rollbackService(seen);
+                        } else {
+                            apis.changes(client)
+                                    .changeService(
+                                            seen.id(),
+                                            live -> changed(call, client, seen, live),
+                                            ServiceFlags.login(call, registryAuth, spec));
+                        }
+                        call.out()
+                                .result(
+                                        Result.of("service", seen.name(), "updated")
+                                                .with("id", seen.id()),
+                                        name);
+                        call.io().out().flush();
+                        if (!call.has(detach)) {
+                            new ConvergenceDisplay(call, apis).await(List.of(seen.id()));
+                        }
+                    });
         }
     }
 
-    private static void plan(Call call, ServiceSummary seen, JsonObject spec) {
-        if (spec.members().isEmpty()) {
-            call.out().plan("= service " + seen.name() + "  was not updated yet");
-            return;
-        }
-        List<String> lines = SpecDiff.lines(seen.spec(), spec);
-        call.out().plan((lines.isEmpty() ? "= service " : "~ service ") + seen.name());
-        lines.forEach(call.out()::plan);
+    private static PlannedChange planned(ServiceSummary seen, JsonObject spec) {
+        return spec.members().isEmpty()
+                ? PlannedChange.keep("service", seen.name(), "was not updated yet")
+                : PlannedChange.ofFields("service", seen.name(), SpecDiff.lines(seen.spec(), spec));
     }
 
     private JsonObject changed(

@@ -2,11 +2,10 @@ package belt.cli.command.stack;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.cli.command.plan.PlanInputs;
 import belt.cli.command.service.ConvergenceDisplay;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
@@ -75,16 +74,14 @@ final class StackDeploy implements Command {
                     new Images(call.invocation(), manager, logins)
                             .resolve(wanted, live, call.get(resolve));
             StackPlan plan = StackPlan.of(resolved, live, leftovers);
-            if (call.planning()) {
-                PlanInputs.add(plan.specs());
-                plan.lines().forEach(call.out()::plan);
-                return Exit.DONE;
-            }
-            plan.lines().forEach(call.out()::say);
-            new StackRun(call.invocation(), apis, logins).run(plan);
-            finish(call, apis, wanted, plan);
+            return Execution.of(call, plan.planned())
+                    .binding(plan.specs())
+                    .showing(call.out()::announce)
+                    .run(() -> {
+                        new StackRun(call.invocation(), apis, logins).run(plan);
+                        finish(call, apis, wanted, plan);
+                    });
         }
-        return Exit.DONE;
     }
 
     private void finish(Call call, Apis apis, StackSpec wanted, StackPlan plan)
@@ -94,7 +91,7 @@ final class StackDeploy implements Command {
                     .await(List.copyOf(wanted.services().keySet()), !plan.changes());
         }
         if (call.out().structured()) {
-            plan.lines().forEach(call.out()::plan);
+            plan.planned().forEach(call.out()::plan);
             call.out().expectResults();
         } else if (!plan.changes()) {
             call.out().line("nothing to do");

@@ -2,7 +2,7 @@ package belt.cli.command.stack;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
@@ -40,16 +40,18 @@ final class StackRm implements Command {
                 }
                 plans.add(StackPlan.removal(name, own));
             }
-            for (StackPlan plan : plans) {
-                if (call.planning()) {
-                    plan.lines().forEach(call.out()::plan);
-                    continue;
-                }
-                plan.lines().forEach(call.out()::say);
-                new StackRun(call.invocation(), apis).run(plan);
-                call.out().result(Result.of("stack", plan.stack(), "removed"), plan.stack());
-            }
-            return Exit.DONE;
+            return Execution.of(
+                            call, plans.stream().flatMap(plan -> plan.planned().stream()).toList())
+                    .showing(call.out()::announce)
+                    .run(() -> {
+                        for (StackPlan plan : plans) {
+                            new StackRun(call.invocation(), apis).run(plan);
+                            call.out()
+                                    .result(
+                                            Result.of("stack", plan.stack(), "removed"),
+                                            plan.stack());
+                        }
+                    });
         }
     }
 }

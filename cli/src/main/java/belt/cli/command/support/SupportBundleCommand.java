@@ -3,7 +3,7 @@ package belt.cli.command.support;
 import belt.cli.command.Build;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Spec;
 import belt.cli.log.LogFile;
@@ -11,6 +11,7 @@ import belt.cli.output.Result;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.plan.PlannedChange;
 import belt.operations.support.SupportBundle;
 import belt.provider.Machine;
 import java.io.IOException;
@@ -52,41 +53,39 @@ final class SupportBundleCommand implements Command {
                                 clusterContext.cluster().name(),
                                 TIME.format(call.io().clock().instant()));
         Path file = call.io().path(call.arguments().isEmpty() ? name : call.argument(0));
-        if (call.planning()) {
-            call.out().plan("+ file " + file);
-            return Exit.DONE;
-        }
-        SupportBundle.requireNew(file);
-        List<String> asked = call.find(Globals.NODES).orElse(List.of());
-        List<Machine> machines =
-                asked.isEmpty()
-                        ? clusterContext.cluster().inventory().machines().stream()
-                                .filter(each -> !each.addresses().isEmpty())
-                                .toList()
-                        : NodeSelection.of(call.invocation(), asked);
-        try (Apis apis = Apis.watching(call.invocation(), clusterContext.cluster())) {
-            var bundle = new SupportBundle(clusterContext, apis);
-            bundle.add(
-                    "belt.txt",
-                    "belt %s%njava %s%nprovider %s%n"
-                            .formatted(
-                                    Build.text(),
-                                    System.getProperty("java.version", "unknown"),
-                                    clusterContext.config().driver()));
-            bundle.add("belt.log", log());
-            bundle.collect(machines);
-            bundle.write(file);
-            call.out()
-                    .answer(
-                            Result.of("file", file.toString())
-                                    .with("entries", List.copyOf(bundle.names())),
-                            file.toString());
-            call.out()
-                    .say(
-                            bundle.names().size()
-                                    + " files; look through them before you pass them on");
-        }
-        return Exit.DONE;
+        return Execution.of(call, PlannedChange.create("file", file.toString(), ""))
+                .run(() -> {
+                    SupportBundle.requireNew(file);
+                    List<String> asked = call.find(Globals.NODES).orElse(List.of());
+                    List<Machine> machines =
+                            asked.isEmpty()
+                                    ? clusterContext.cluster().inventory().machines().stream()
+                                            .filter(each -> !each.addresses().isEmpty())
+                                            .toList()
+                                    : NodeSelection.of(call.invocation(), asked);
+                    try (Apis apis = Apis.watching(call.invocation(), clusterContext.cluster())) {
+                        var bundle = new SupportBundle(clusterContext, apis);
+                        bundle.add(
+                                "belt.txt",
+                                "belt %s%njava %s%nprovider %s%n"
+                                        .formatted(
+                                                Build.text(),
+                                                System.getProperty("java.version", "unknown"),
+                                                clusterContext.config().driver()));
+                        bundle.add("belt.log", log());
+                        bundle.collect(machines);
+                        bundle.write(file);
+                        call.out()
+                                .answer(
+                                        Result.of("file", file.toString())
+                                                .with("entries", List.copyOf(bundle.names())),
+                                        file.toString());
+                        call.out()
+                                .say(
+                                        bundle.names().size()
+                                                + " files; look through them before you pass them on");
+                    }
+                });
     }
 
     private static String log() {

@@ -2,6 +2,7 @@ package belt.cli.command.swarm;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
@@ -13,6 +14,8 @@ import belt.core.BeltException;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.join.CaRotation;
+import belt.operations.plan.PlannedChange;
+import java.util.List;
 import java.util.Map;
 
 /// `belt swarm ca`: the root certificate of the nodes' CA, and its replacement.
@@ -55,23 +58,24 @@ final class Ca implements Command {
                 print(call, manager.rootPem());
                 return Exit.DONE;
             }
-            if (call.planning()) {
-                call.out()
-                        .plan(
-                                "~ cluster "
-                                        + call.cluster().name()
-                                        + "  replace the CA: new certificates for "
-                                        + manager.nodes().size()
-                                        + " nodes, new join tokens");
-                return Exit.DONE;
-            }
-            apis.changes(manager).rotateCa(given);
-            if (call.has(detach)) {
-                call.out().answer(Result.of("ca", call.cluster().name(), "rotating"));
-            } else {
-                await(call, apis);
-            }
-            return Exit.DONE;
+            return Execution.planned(
+                            call,
+                            () ->
+                                    List.of(
+                                            PlannedChange.update(
+                                                    "cluster",
+                                                    call.cluster().name(),
+                                                    "replace the CA: new certificates for "
+                                                            + manager.nodes().size()
+                                                            + " nodes, new join tokens")))
+                    .run(() -> {
+                        apis.changes(manager).rotateCa(given);
+                        if (call.has(detach)) {
+                            call.out().answer(Result.of("ca", call.cluster().name(), "rotating"));
+                        } else {
+                            await(call, apis);
+                        }
+                    });
         }
     }
 

@@ -2,7 +2,7 @@ package belt.cli.command.swarm;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -14,6 +14,7 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.PoolRequest;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.join.Joiner;
+import belt.operations.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.List;
 
@@ -53,47 +54,55 @@ final class Init implements Command {
         PoolRequest wanted = wanted(call);
         Machine machine =
                 NodeSelection.of(call.invocation(), List.of(node(call, clusterContext))).getFirst();
-        if (call.planning()) {
-            call.out()
-                    .plan(
-                            "~ machine "
-                                    + machine.name()
-                                    + "  makes a cluster"
-                                    + (wanted.equals(PoolRequest.NONE)
-                                            ? ""
-                                            : ", address pool " + wanted));
-            return Exit.DONE;
-        }
-        NodeInfo before;
-        try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
-            before = apis.of(machine).node();
-        }
-        String id =
-                Joiner.init(
-                        clusterContext,
-                        machine,
-                        wanted,
-                        free ->
-                                "belt init --"
-                                        + PoolRequest.KEY
-                                        + " "
-                                        + free
-                                        + " "
-                                        + machine.name());
-        if (before.manager()) {
-            call.out().result(Result.of("node", machine.name(), "unchanged").with("id", id));
-            call.out().say("nothing to do: " + machine.name() + " is a manager already");
-            return Exit.DONE;
-        }
-        if (clusterContext.cluster().activeHost().isEmpty()) {
-            clusterContext.cluster().activate(machine.name());
-        }
-        call.out()
-                .result(
-                        Result.of("node", machine.name(), "initialized").with("id", id),
-                        "Swarm initialized: current node (" + id + ") is now a manager.");
-        call.out().next("belt join " + clusterContext.cluster().inventory().allBut(machine));
-        return Exit.DONE;
+        return Execution.of(
+                        call,
+                        PlannedChange.update(
+                                "machine",
+                                machine.name(),
+                                "makes a cluster"
+                                        + (wanted.equals(PoolRequest.NONE)
+                                                ? ""
+                                                : ", address pool " + wanted)))
+                .run(() -> {
+                    NodeInfo before;
+                    try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
+                        before = apis.of(machine).node();
+                    }
+                    String id =
+                            Joiner.init(
+                                    clusterContext,
+                                    machine,
+                                    wanted,
+                                    free ->
+                                            "belt init --"
+                                                    + PoolRequest.KEY
+                                                    + " "
+                                                    + free
+                                                    + " "
+                                                    + machine.name());
+                    if (before.manager()) {
+                        call.out()
+                                .result(
+                                        Result.of("node", machine.name(), "unchanged")
+                                                .with("id", id));
+                        call.out()
+                                .say("nothing to do: " + machine.name() + " is a manager already");
+                        return;
+                    }
+                    if (clusterContext.cluster().activeHost().isEmpty()) {
+                        clusterContext.cluster().activate(machine.name());
+                    }
+                    call.out()
+                            .result(
+                                    Result.of("node", machine.name(), "initialized").with("id", id),
+                                    "Swarm initialized: current node ("
+                                            + id
+                                            + ") is now a manager.");
+                    call.out()
+                            .next(
+                                    "belt join "
+                                            + clusterContext.cluster().inventory().allBut(machine));
+                });
     }
 
     private PoolRequest wanted(Call call) {

@@ -2,7 +2,7 @@ package belt.cli.command.swarm;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -13,6 +13,7 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.doctor.JoinCheck;
 import belt.operations.join.Joiner;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.Optional;
@@ -66,29 +67,34 @@ final class Join implements Command {
                                 NodeSelection.of(call.invocation(), List.of(call.argument(0)))
                                         .getFirst())
                         : Optional.empty();
-        if (call.planning()) {
-            String role = call.has(manager) ? "manager" : "worker";
-            machines.forEach(machine ->
-                    call.out().plan("~ machine " + machine.name() + "  joins as a " + role));
-            return Exit.DONE;
-        }
-        Machine to = given.isPresent() ? given.get() : manager(call, clusterContext);
-        try (var _ = call.interrupts().during(again(call))) {
-            List<Outcome<String>> outcomes =
-                    Joiner.join(
-                            clusterContext,
-                            to,
-                            machines,
-                            call.has(manager),
-                            each -> say(call, each));
-            OutcomeSummary.remember(clusterContext.cluster(), outcomes);
-            OutcomeSummary.require(outcomes, "did not join");
-            if (!call.has(noProbe)) {
-                probe(clusterContext, machines);
-            }
-        }
-        call.out().next("belt node ls");
-        return Exit.DONE;
+        return Execution.of(
+                        call,
+                        machines,
+                        machine ->
+                                PlannedChange.update(
+                                        "machine",
+                                        machine.name(),
+                                        call.has(manager)
+                                                ? "joins as a manager"
+                                                : "joins as a worker"))
+                .run(() -> {
+                    Machine to = given.isPresent() ? given.get() : manager(call, clusterContext);
+                    try (var _ = call.interrupts().during(again(call))) {
+                        List<Outcome<String>> outcomes =
+                                Joiner.join(
+                                        clusterContext,
+                                        to,
+                                        machines,
+                                        call.has(manager),
+                                        each -> say(call, each));
+                        OutcomeSummary.remember(clusterContext.cluster(), outcomes);
+                        OutcomeSummary.require(outcomes, "did not join");
+                        if (!call.has(noProbe)) {
+                            probe(clusterContext, machines);
+                        }
+                    }
+                    call.out().next("belt node ls");
+                });
     }
 
     private static void probe(ClusterContext clusterContext, List<Machine> joined)

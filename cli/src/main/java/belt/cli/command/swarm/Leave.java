@@ -2,7 +2,7 @@ package belt.cli.command.swarm;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
@@ -19,6 +19,7 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.invocation.Risk;
 import belt.operations.invocation.Risks;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.plan.PlannedChange;
 import belt.operations.power.Managers;
 import belt.operations.power.Outage;
 import belt.operations.power.UpgradeProblem;
@@ -49,45 +50,51 @@ final class Leave implements Command {
     public int run(Call call) throws InterruptedException {
         ClusterState cluster = call.cluster();
         List<Machine> machines = NodeSelection.of(call.invocation(), call.arguments());
-        if (call.planning()) {
-            machines.forEach(machine ->
-                    call.out().plan("~ machine " + machine.name() + "  leaves the cluster"));
-        }
-        if (call.has(force)) {
-            Risks.confirm(
-                    call.invocation(),
-                    "Let "
-                            + Risks.named(machines.stream().map(Machine::name).toList())
-                            + " leave "
-                            + cluster.name()
-                            + ", managers or not?",
-                    Risk.LOSE_QUORUM);
-        }
-        confirmData(call, cluster, machines);
-        if (call.planning()) {
-            refusals(call, cluster, machines);
-            return Exit.DONE;
-        }
-        try (Apis apis = Apis.of(call.invocation(), cluster)) {
-            List<Fanout.Job<String>> jobs =
-                    machines.stream()
-                            .map(machine ->
-                                    new Fanout.Job<>(
-                                            machine.name(), () -> leave(call, apis, machine)))
-                            .toList();
-            List<Outcome<String>> outcomes = new Fanout(call.get(Globals.PARALLEL)).run(jobs);
-            for (Outcome<String> outcome : outcomes) {
-                if (outcome instanceof Outcome.Done<String>(var node, var said)) {
-                    call.out()
-                            .result(
-                                    Result.of("node", node, "left").with("message", said),
-                                    node + ": " + said);
-                }
-            }
-            OutcomeSummary.remember(cluster, outcomes);
-            OutcomeSummary.require(outcomes, "did not leave");
-        }
-        return Exit.DONE;
+
+        return Execution.of(
+                        call,
+                        machines,
+                        machine ->
+                                PlannedChange.update(
+                                        "machine", machine.name(), "leaves the cluster"))
+                .guarded(() -> {
+                    if (call.has(force)) {
+                        Risks.confirm(
+                                call.invocation(),
+                                "Let "
+                                        + Risks.named(machines.stream().map(Machine::name).toList())
+                                        + " leave "
+                                        + cluster.name()
+                                        + ", managers or not?",
+                                Risk.LOSE_QUORUM);
+                    }
+                    confirmData(call, cluster, machines);
+                })
+                .noting(() -> refusals(call, cluster, machines))
+                .run(() -> {
+                    try (Apis apis = Apis.of(call.invocation(), cluster)) {
+                        List<Fanout.Job<String>> jobs =
+                                machines.stream()
+                                        .map(machine ->
+                                                new Fanout.Job<>(
+                                                        machine.name(),
+                                                        () -> leave(call, apis, machine)))
+                                        .toList();
+                        List<Outcome<String>> outcomes =
+                                new Fanout(call.get(Globals.PARALLEL)).run(jobs);
+                        for (Outcome<String> outcome : outcomes) {
+                            if (outcome instanceof Outcome.Done<String>(var node, var said)) {
+                                call.out()
+                                        .result(
+                                                Result.of("node", node, "left")
+                                                        .with("message", said),
+                                                node + ": " + said);
+                            }
+                        }
+                        OutcomeSummary.remember(cluster, outcomes);
+                        OutcomeSummary.require(outcomes, "did not leave");
+                    }
+                });
     }
 
     /// With `--force` a risk was asked for already, which is enough where no cluster is left or none answers.

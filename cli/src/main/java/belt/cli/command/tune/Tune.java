@@ -2,7 +2,7 @@ package belt.cli.command.tune;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
@@ -14,6 +14,7 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.plan.PlannedChange;
 import belt.operations.tune.TunedNode;
 import belt.operations.tune.Tuning;
 import belt.provider.Machine;
@@ -61,41 +62,45 @@ final class Tune implements Command {
         var tuning = new Tuning(clusterContext, SysctlProfile.ofCluster(planned));
         List<Outcome<TunedNode>> read = tuning.read(machines);
         boolean back = call.has(revert);
-        if (call.planning()) {
-            read.forEach(outcome -> plan(call, outcome, back));
-            OutcomeSummary.require(read, "could not be read");
-            return Exit.DONE;
-        }
-        Map<String, TunedNode> before =
-                OutcomeSummary.values(read).stream()
-                        .collect(Collectors.toMap(TunedNode::node, each -> each));
-        Predicate<TunedNode> due = back ? TunedNode::revertible : TunedNode::pending;
-        List<Machine> toDo =
-                machines.stream()
-                        .filter(each -> before.containsKey(each.name()))
-                        .filter(each -> due.test(Objects.requireNonNull(before.get(each.name()))))
-                        .toList();
-        var outcomes = new HashMap<String, Outcome<TunedNode>>();
-        read.forEach(each -> outcomes.put(each.node(), each));
-        if (!toDo.isEmpty()) {
-            change(call, clusterContext, tuning, toDo)
-                    .forEach(each -> outcomes.put(each.node(), each));
-        }
-        List<Outcome<TunedNode>> all =
-                machines.stream()
-                        .map(each -> Objects.requireNonNull(outcomes.get(each.name())))
-                        .toList();
-        var settings = new ArrayList<TunedSetting>();
-        for (TunedNode now : OutcomeSummary.values(all)) {
-            TunedNode old = before.getOrDefault(now.node(), now);
-            settings.addAll(back ? TunedSetting.reverted(old, now) : TunedSetting.tuned(old, now));
-        }
-        show(call, settings);
-        if (toDo.isEmpty() && before.size() == machines.size()) {
-            call.out().say("nothing to do");
-        }
-        OutcomeSummary.require(all, back ? "were not reverted" : "were not tuned");
-        return Exit.DONE;
+        return Execution.of(call, read, outcome -> planned(outcome, back))
+                .noting(() -> OutcomeSummary.require(read, "could not be read"))
+                .run(() -> {
+                    Map<String, TunedNode> before =
+                            OutcomeSummary.values(read).stream()
+                                    .collect(Collectors.toMap(TunedNode::node, each -> each));
+                    Predicate<TunedNode> due = back ? TunedNode::revertible : TunedNode::pending;
+                    List<Machine> toDo =
+                            machines.stream()
+                                    .filter(each -> before.containsKey(each.name()))
+                                    .filter(each ->
+                                            due.test(
+                                                    Objects.requireNonNull(
+                                                            before.get(each.name()))))
+                                    .toList();
+                    var outcomes = new HashMap<String, Outcome<TunedNode>>();
+                    read.forEach(each -> outcomes.put(each.node(), each));
+                    if (!toDo.isEmpty()) {
+                        change(call, clusterContext, tuning, toDo)
+                                .forEach(each -> outcomes.put(each.node(), each));
+                    }
+                    List<Outcome<TunedNode>> all =
+                            machines.stream()
+                                    .map(each -> Objects.requireNonNull(outcomes.get(each.name())))
+                                    .toList();
+                    var settings = new ArrayList<TunedSetting>();
+                    for (TunedNode now : OutcomeSummary.values(all)) {
+                        TunedNode old = before.getOrDefault(now.node(), now);
+                        settings.addAll(
+                                back
+                                        ? TunedSetting.reverted(old, now)
+                                        : TunedSetting.tuned(old, now));
+                    }
+                    show(call, settings);
+                    if (toDo.isEmpty() && before.size() == machines.size()) {
+                        call.out().say("nothing to do");
+                    }
+                    OutcomeSummary.require(all, back ? "were not reverted" : "were not tuned");
+                });
     }
 
     private List<Outcome<TunedNode>> change(
@@ -118,21 +123,20 @@ final class Tune implements Command {
         }
     }
 
-    private static void plan(Call call, Outcome<TunedNode> outcome, boolean back) {
-        switch (outcome) {
+    private static PlannedChange planned(Outcome<TunedNode> outcome, boolean back) {
+        return switch (outcome) {
             case Outcome.Failed<TunedNode>(var node, _) ->
-                    call.out().plan("~ node " + node + "  unknown: it cannot be read");
-            case Outcome.Done<TunedNode>(_, var tuned) ->
-                    lines(tuned, back).forEach(call.out()::plan);
-        }
+                    PlannedChange.update("node", node, "unknown: it cannot be read");
+            case Outcome.Done<TunedNode>(_, var tuned) -> planned(tuned, back);
+        };
     }
 
     /// What would be changed on a node.
-    static List<String> lines(TunedNode tuned, boolean back) {
+    static PlannedChange planned(TunedNode tuned, boolean back) {
         String node = tuned.node();
         boolean due = back ? tuned.revertible() : tuned.pending();
         if (!due) {
-            return List.of("= node " + node + (back ? "  was not tuned" : "  is tuned"));
+            return PlannedChange.keep("node", node, back ? "was not tuned" : "is tuned");
         }
         var lines = new ArrayList<String>();
         for (KernelValue value : tuned.values()) {
@@ -146,9 +150,8 @@ final class Tune implements Command {
                 lines.add("  + " + value.key() + ": " + next);
             }
         }
-        String file = (back ? "  removes " : "  writes ") + NodePaths.SYSCTL;
-        lines.addFirst("~ node " + node + (lines.isEmpty() ? file : ""));
-        return lines;
+        String file = (back ? "removes " : "writes ") + NodePaths.SYSCTL;
+        return PlannedChange.update("node", node, lines.isEmpty() ? file : "").with(lines);
     }
 
     /// People see what changed or is not as it should be; programs get every setting.

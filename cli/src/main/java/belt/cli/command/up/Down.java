@@ -2,6 +2,7 @@ package belt.cli.command.up;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.core.Words;
@@ -60,43 +61,50 @@ final class Down implements Command {
                                 List.of(),
                                 Map.of(),
                                 Map.of()));
-        if (call.planning()) {
-            steps.forEach(step -> call.out().plan(step.line()));
-            return Exit.DONE;
-        }
-        FileProviders.of(call, file)
-                .forEach(type ->
-                        HostRequirements.of(type).requireNoBlocker(call.invocation(), type));
-        steps.forEach(step -> call.out().applied(step.line()));
-        call.prompt()
-                .confirm(
-                        "Remove the cluster "
-                                + file.name()
-                                + " with its "
-                                + Words.count(machines.size(), "machine")
-                                + " and everything on them?",
-                        Risk.DATA_LOSS);
-        try (var _ = call.interrupts().during(call.again());
-                var _ = MachineOperations.lock(clusterContext, FileArgument.holder(call));
-                Progress progress = call.progress("down");
-                Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
-            if (!clusterContext.cluster().inventory().machines().containsAll(machines)) {
-                clusterContext
-                        .cluster()
-                        .inventory()
-                        .put(machines); // those that only the provider knew of
-            }
-            new UpRunner(
-                            clusterContext,
-                            new ClusterChanges(clusterContext, apis, progress),
-                            progress,
-                            false)
-                    .run(steps);
-        }
-        List<String> packages = PackageRecord.of(call.invocation()).packages();
-        if (!packages.isEmpty()) {
-            call.out().say("packages that stay on this host: " + String.join(", ", packages));
-        }
-        return Exit.DONE;
+        return Execution.of(call, steps, step -> step.planned().aligned())
+                .showing(call.out()::applied)
+                .checking(() ->
+                        FileProviders.of(call, file)
+                                .forEach(type ->
+                                        HostRequirements.of(type)
+                                                .requireNoBlocker(call.invocation(), type)))
+                .checking(() ->
+                        call.prompt()
+                                .confirm(
+                                        "Remove the cluster "
+                                                + file.name()
+                                                + " with its "
+                                                + Words.count(machines.size(), "machine")
+                                                + " and everything on them?",
+                                        Risk.DATA_LOSS))
+                .locking(clusterContext, FileArgument.holder(call))
+                .run(() -> {
+                    try (Progress progress = call.progress("down");
+                            Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
+                        if (!clusterContext
+                                .cluster()
+                                .inventory()
+                                .machines()
+                                .containsAll(machines)) {
+                            clusterContext
+                                    .cluster()
+                                    .inventory()
+                                    .put(machines); // those that only the provider knew of
+                        }
+                        new UpRunner(
+                                        clusterContext,
+                                        new ClusterChanges(clusterContext, apis, progress),
+                                        progress,
+                                        false)
+                                .run(steps);
+                    }
+                    List<String> packages = PackageRecord.of(call.invocation()).packages();
+                    if (!packages.isEmpty()) {
+                        call.out()
+                                .say(
+                                        "packages that stay on this host: "
+                                                + String.join(", ", packages));
+                    }
+                });
     }
 }

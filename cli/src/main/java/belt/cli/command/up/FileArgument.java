@@ -2,6 +2,7 @@ package belt.cli.command.up;
 
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
+import belt.cli.command.PlanInputs;
 import belt.core.BeltException;
 import belt.operations.file.ClusterFile;
 import belt.operations.file.ClusterFileReader;
@@ -43,7 +44,7 @@ final class FileArgument {
         Path file = word.equals(".") ? call.io().directory() : call.io().path(word);
         int maxNames = call.get(Globals.MAX_NAMES);
         if (Files.isDirectory(file)) {
-            return ClusterFileReader.read(inFolder(file), maxNames);
+            return read(inFolder(file), maxNames);
         }
         if (!Files.exists(file) && word.matches("[a-z][a-z0-9-]*")) {
             Path examples = call.io().home().resolve("examples");
@@ -51,10 +52,15 @@ final class FileArgument {
                 Path example = examples.resolve(name);
                 if (Files.isRegularFile(example)) {
                     call.out().detail("reading " + example);
-                    return ClusterFileReader.read(example, maxNames);
+                    return read(example, maxNames);
                 }
             }
         }
+        return read(file, maxNames);
+    }
+
+    private static ClusterFile read(Path file, int maxNames) {
+        PlanInputs.addFile(file);
         return ClusterFileReader.read(file, maxNames);
     }
 }

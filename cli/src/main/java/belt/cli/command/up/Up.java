@@ -2,11 +2,12 @@ package belt.cli.command.up;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
+import belt.cli.command.PlanInputs;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
-import belt.cli.command.plan.PlanInputs;
 import belt.core.BeltException;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
@@ -20,6 +21,7 @@ import belt.operations.machine.HostRequirements;
 import belt.operations.machine.MachineOperations;
 import belt.operations.node.NodeBundles;
 import belt.operations.operation.OperationRecorder;
+import belt.operations.plan.PlannedChange;
 import belt.operations.service.Convergence;
 import belt.operations.stack.StackPlan;
 import belt.operations.state.ClusterState;
@@ -79,21 +81,25 @@ final class Up implements Command {
         if (fresh) {
             Feasibility.check(file, CurrentState.NOTHING); // before anything is made
         }
-        if (call.planning()) {
-            print(call, file, compose, compared(call, file, compose, fresh), needs);
-            return Exit.DONE;
-        }
-        for (ProviderType provider : needs) {
-            HostRequirements.of(provider).requireNoBlocker(call.invocation(), provider);
-        }
-        ClusterContext clusterContext =
-                ClusterContext.of(
-                        call.invocation(), fresh ? begin(call, file) : existing(call, file));
-        try (var _ = call.interrupts().during(call.again());
-                var _ = MachineOperations.lock(clusterContext, FileArgument.holder(call));
-                Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
-            return run(call, file, compose, clusterContext, apis, needs, fresh);
-        }
+        return Execution.planned(call, List::of)
+                .noting(() ->
+                        print(call, file, compose, compared(call, file, compose, fresh), needs))
+                .exit(() -> {
+                    for (ProviderType provider : needs) {
+                        HostRequirements.of(provider).requireNoBlocker(call.invocation(), provider);
+                    }
+                    ClusterContext clusterContext =
+                            ClusterContext.of(
+                                    call.invocation(),
+                                    fresh ? begin(call, file) : existing(call, file));
+                    try (var _ = call.interrupts().during(call.again());
+                            var _ =
+                                    MachineOperations.lock(
+                                            clusterContext, FileArgument.holder(call));
+                            Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
+                        return run(call, file, compose, clusterContext, apis, needs, fresh);
+                    }
+                });
     }
 
     private static String noCost(ClusterFile file) {
@@ -200,11 +206,11 @@ final class Up implements Command {
             throws InterruptedException {
         try {
             Comparison plan = Comparison.of(file, compose, clusterContext, apis, true);
-            List<String> foreign = UnmanagedObjects.lines(file, plan.currentState());
+            List<PlannedChange> foreign = UnmanagedObjects.planned(file, plan.currentState());
             ReplacedNodes.notices(file, plan.currentState()).forEach(call.out()::warn);
             if (plan.isEmpty()) {
-                plan.lines().forEach(call.out()::say);
-                foreign.forEach(call.out()::say);
+                plan.planned().forEach(call.out()::announce);
+                foreign.forEach(call.out()::announce);
                 return plan;
             }
             Cost cost = cost(clusterContext, apis, plan.steps(), call);
@@ -216,9 +222,9 @@ final class Up implements Command {
                                     + ", "
                                     + (cost.isNothing() ? noCost(file) : cost.line()));
             List<HostRequirements> missing = missing(needs, compose, plan.steps());
-            packages(missing).forEach(call.out()::say);
-            plan.lines().forEach(call.out()::say);
-            foreign.forEach(call.out()::say);
+            packages(missing).forEach(call.out()::announce);
+            plan.planned().forEach(call.out()::announce);
+            foreign.forEach(call.out()::announce);
             if (!plan.whole()) {
                 call.out().say(REST);
             }
@@ -300,12 +306,14 @@ final class Up implements Command {
                 .toList();
     }
 
-    private static List<String> packages(List<HostRequirements> missing) {
+    private static List<PlannedChange> packages(List<HostRequirements> missing) {
         List<String> names =
                 missing.stream().flatMap(each -> each.packages().stream()).distinct().toList();
         return names.isEmpty()
                 ? List.of()
-                : List.of("+ packages on this host: " + String.join(", ", names));
+                : List.of(
+                        PlannedChange.create(
+                                "packages", "on this host: " + String.join(", ", names), ""));
     }
 
     private static void print(
@@ -319,10 +327,10 @@ final class Up implements Command {
                         ? plan.stacks().stream().map(StackPlan::specs).toList()
                         : compose.specs());
         if (plan.isEmpty() && plan.waiting().isEmpty()) {
-            call.out().plan("nothing to do");
+            call.out().remark("nothing to do");
         }
         packages(missing(needs, compose, plan.steps())).forEach(call.out()::plan);
-        plan.lines().forEach(call.out()::plan);
+        plan.planned().forEach(call.out()::plan);
         confirmRisks(call, plan.risks());
         if (plan.isEmpty()) {
             plan.waiting().forEach(call.out()::plan);
@@ -330,7 +338,7 @@ final class Up implements Command {
         if (!plan.whole()) {
             call.out().say(REST);
         }
-        UnmanagedObjects.lines(file, plan.currentState()).forEach(call.out()::plan);
+        UnmanagedObjects.planned(file, plan.currentState()).forEach(call.out()::plan);
         ReplacedNodes.notices(file, plan.currentState()).forEach(call.out()::warn);
     }
 

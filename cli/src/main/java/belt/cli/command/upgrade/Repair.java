@@ -2,7 +2,7 @@ package belt.cli.command.upgrade;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -10,10 +10,10 @@ import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
-import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
 import belt.operations.node.EngineMove;
 import belt.operations.node.NodeProvisioning;
+import belt.operations.plan.PlannedChange;
 import belt.provider.Machine;
 import belt.provision.step.Plan;
 import belt.provision.system.SystemRelease;
@@ -52,28 +52,32 @@ public final class Repair implements Command {
     public int run(Call call) throws InterruptedException {
         List<Machine> machines = NodeSelection.of(call.invocation(), call.arguments());
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        if (call.planning()) {
-            machines.forEach(
-                    machine -> call.out().plan("~ machine " + machine.name() + "  repair"));
-            saySteps(call, clusterContext, machines, call.find(os));
-            return Exit.DONE;
-        }
-        try (var _ = call.interrupts().during(call.again());
-                var _ = MachineOperations.lock(clusterContext, "repair");
-                Progress progress = call.progress("repair")) {
-            progress.expect(machines.size());
-            var work = new NodeProvisioning(clusterContext, progress);
-            EngineMove.run(call.invocation(), clusterContext, machines)
-                    .forEach(name ->
-                            progress.note("moved the engine of " + name + " to its socket"));
-            var outcomes = call.find(os).map(work::withSystem).orElse(work).provision(machines);
-            OutcomeSummary.remember(clusterContext.cluster(), outcomes);
-            OutcomeSummary.require(outcomes, "were not repaired");
-        }
-        machines.forEach(
-                machine -> call.out().result(Result.of("machine", machine.name(), "repaired")));
-        call.out().next("belt doctor");
-        return Exit.DONE;
+        return Execution.of(
+                        call,
+                        machines,
+                        machine -> PlannedChange.update("machine", machine.name(), "repair"))
+                .noting(() -> saySteps(call, clusterContext, machines, call.find(os)))
+                .locking(clusterContext, "repair")
+                .run(() -> {
+                    try (Progress progress = call.progress("repair")) {
+                        progress.expect(machines.size());
+                        var work = new NodeProvisioning(clusterContext, progress);
+                        EngineMove.run(call.invocation(), clusterContext, machines)
+                                .forEach(name ->
+                                        progress.note(
+                                                "moved the engine of " + name + " to its socket"));
+                        var outcomes =
+                                call.find(os)
+                                        .map(work::withSystem)
+                                        .orElse(work)
+                                        .provision(machines);
+                        OutcomeSummary.remember(clusterContext.cluster(), outcomes);
+                        OutcomeSummary.require(outcomes, "were not repaired");
+                    }
+                    machines.forEach(machine ->
+                            call.out().result(Result.of("machine", machine.name(), "repaired")));
+                    call.out().next("belt doctor");
+                });
     }
 
     /// Says the steps on the machines that can be asked, and why others would fail.

@@ -2,7 +2,7 @@ package belt.cli.command.upgrade;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
-import belt.cli.command.Exit;
+import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
@@ -161,37 +161,36 @@ final class Upgrade implements Command {
                     case MANAGERS -> planner.managers(named, call.find(size));
                     case NODES -> planner.nodes(named, all);
                 };
-        if (call.planning()) {
-            print(call, plan);
-            return Exit.DONE;
-        }
-        plan.managers().requireQuorum();
-        plan.lines().forEach(call.out()::applied);
         String again = again(call);
-        if (plan.size() == 0) {
-            LongChange.nothingToDo(call, clusterContext, again);
-            return Exit.DONE;
-        }
-        HostRequirements.of(clusterContext.provider())
-                .requireNoBlocker(invocation, clusterContext.provider());
-        confirmRisks(call, plan);
-        confirm(call, clusterContext.cluster().name(), plan);
-        LongChange.run(
-                call,
-                clusterContext,
-                again,
-                call.spec().name(),
-                progress -> new UpgradeRun(clusterContext, progress, again).run(plan));
-        call.out().next(spelling == Spelling.MANAGERS ? "belt node ls" : "belt version --nodes");
-        return Exit.DONE;
+        return Execution.of(call, plan.planned())
+                .checking(plan.managers()::requireQuorum)
+                .showing(call.out()::applied)
+                .noting(() -> note(call, plan))
+                .unlessUnchanged(() -> LongChange.nothingToDo(call, clusterContext, again))
+                .run(() -> {
+                    HostRequirements.of(clusterContext.provider())
+                            .requireNoBlocker(invocation, clusterContext.provider());
+                    confirmRisks(call, plan);
+                    confirm(call, clusterContext.cluster().name(), plan);
+                    LongChange.run(
+                            call,
+                            clusterContext,
+                            again,
+                            call.spec().name(),
+                            progress -> new UpgradeRun(clusterContext, progress, again).run(plan));
+                    call.out()
+                            .next(
+                                    spelling == Spelling.MANAGERS
+                                            ? "belt node ls"
+                                            : "belt version --nodes");
+                });
     }
 
-    private static void print(Call call, UpgradePlan plan) {
-        plan.lines().forEach(call.out()::plan);
+    private static void note(Call call, UpgradePlan plan) {
         confirmRisks(call, plan);
         ResizePlan resize = plan.managers().resize();
         if (resize != null) {
-            call.out().plan(resize.cost());
+            call.out().remark(resize.cost());
         }
         ManagerUpgradePlan.Loss loss = plan.managers().loss();
         if (loss != null) {

@@ -14,7 +14,7 @@ class TunePlanTest {
             new KernelValue("net.a", "4096", "4096", KernelValue.State.GOOD);
 
     private static List<String> lines(boolean back, Map<String, String> original, KernelValue now) {
-        return Tune.lines(new TunedNode("n1", List.of(now), original, true), back);
+        return Tune.planned(new TunedNode("n1", List.of(now), original, true), back).lines();
     }
 
     @Test

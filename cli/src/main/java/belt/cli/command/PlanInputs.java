@@ -1,4 +1,4 @@
-package belt.cli.command.plan;
+package belt.cli.command;
 
 import belt.cli.term.Io;
 import belt.client.JsonObject;
@@ -8,6 +8,7 @@ import belt.core.RandomId;
 import belt.core.Sha256;
 import belt.core.json.Json;
 import belt.operations.invocation.RequestProblem;
+import belt.operations.plan.PlannedChange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -21,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -37,10 +38,11 @@ public final class PlanInputs {
     private static final int ITERATIONS = 100_000;
 
     private final List<String> digests = new ArrayList<>();
+    private final List<PlannedChange> changes = new ArrayList<>();
     private final Path planFile;
 
     /// @param planFile is no input, even if a word of the command names it
-    PlanInputs(Path planFile) {
+    public PlanInputs(Path planFile) {
         this.planFile = planFile;
     }
 
@@ -50,6 +52,13 @@ public final class PlanInputs {
     public static void add(Object value) {
         if (CURRENT.isBound()) {
             CURRENT.get().digests.add(Sha256.ofText(Json.compact(sorted(value))));
+        }
+    }
+
+    /// The same for the content of a file.
+    public static void addFile(Path file) {
+        if (CURRENT.isBound()) {
+            CURRENT.get().addFile("", file);
         }
     }
 
@@ -80,12 +89,25 @@ public final class PlanInputs {
     }
 
     /// Collects what a command adds while it plans, and the files that its words name: `FILE`, `--option=FILE`, `@FILE`.
-    Planner.Result collect(List<String> words, Io io, Supplier<Planner.Result> plan) {
-        Planner.Result result = ScopedValue.where(CURRENT, this).call(plan::get);
-        if (result.made()) {
+    ///
+    /// @param plan runs the command, and returns its exit code
+    public int collect(List<String> words, Io io, IntSupplier plan) {
+        int result = ScopedValue.where(CURRENT, this).call(plan::getAsInt);
+        if (result == Exit.DONE || result == Exit.CHANGES) {
             words.forEach(word -> addFile(word, io.path(word.replaceFirst("^(.*=)?@?", ""))));
         }
         return result;
+    }
+
+    /// Hands a command's changes to the plan that is being saved or applied, if there is one.
+    public static void planned(List<PlannedChange> changes) {
+        if (CURRENT.isBound()) {
+            CURRENT.get().changes.addAll(changes);
+        }
+    }
+
+    public List<PlannedChange> changes() {
+        return List.copyOf(changes);
     }
 
     private void addFile(String name, Path file) {
@@ -116,17 +138,17 @@ public final class PlanInputs {
         };
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return digests.isEmpty();
     }
 
     /// `SALT:DIGEST`, with a new salt.
-    String seal() {
+    public String seal() {
         return seal(RandomId.next());
     }
 
     /// Whether they are those of an earlier {@link #seal()}.
-    boolean match(String seal) {
+    public boolean match(String seal) {
         return seal.equals(seal(seal.replaceFirst(":.*", "")));
     }
 

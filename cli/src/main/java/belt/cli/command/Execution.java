@@ -1,0 +1,158 @@
+package belt.cli.command;
+
+import belt.core.Deadline;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.machine.MachineOperations;
+import belt.operations.plan.PlannedChange;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// A command's changes and the doing of them. This is where a plan and a run part: a plan prints the changes and what the run
+/// will ask for; a run shows them, asks, locks the cluster's state and works. What comes before the work is done in the order in
+/// which it is given. Used once, by the command's thread.
+public final class Execution {
+    /// A part of a command.
+    @FunctionalInterface
+    public interface Step {
+        void run() throws InterruptedException;
+    }
+
+    /// A part that decides the exit code.
+    @FunctionalInterface
+    public interface Work {
+        int run() throws InterruptedException;
+    }
+
+    /// Finds changes.
+    @FunctionalInterface
+    public interface Planning {
+        List<PlannedChange> changes() throws InterruptedException;
+    }
+
+    private final Call call;
+    private final Planning planning;
+    private final List<Step> inPlan = new ArrayList<>();
+
+    /// In the order in which they were given; one that does not hold ends the command.
+    private final List<Deadline.Condition> beforeWork = new ArrayList<>();
+
+    private @Nullable ClusterContext locked;
+    private String holder = "";
+
+    private Execution(Call call, Planning planning) {
+        this.call = call;
+        this.planning = planning;
+    }
+
+    public static Execution of(Call call, PlannedChange change) {
+        return of(call, List.of(change));
+    }
+
+    public static Execution of(Call call, List<PlannedChange> changes) {
+        return new Execution(call, () -> changes);
+    }
+
+    /// A change for each of some things.
+    public static <T> Execution of(
+            Call call, Collection<T> things, Function<T, PlannedChange> change) {
+        return new Execution(call, () -> things.stream().map(change).toList());
+    }
+
+    /// For a run that finds its changes by itself, once it has the lock.
+    public static Execution planned(Call call, Planning planning) {
+        return new Execution(call, planning);
+    }
+
+    /// A saved plan holds only while this value stays the same: what the work will send, or the objects that it read.
+    ///
+    /// @param value of JSON: texts, numbers, lists, maps, objects
+    public Execution binding(Object value) {
+        return noting(() -> PlanInputs.add(value));
+    }
+
+    /// What only a plan says, below its changes.
+    public Execution noting(Step step) {
+        inPlan.add(step);
+        return this;
+    }
+
+    /// A run shows its changes too, by one of {@link belt.cli.output.Out}'s ways.
+    public Execution showing(Consumer<PlannedChange> how) {
+        return checking(() -> planning.changes().forEach(how));
+    }
+
+    /// A run that changes nothing does only this.
+    public Execution unlessUnchanged(Step instead) {
+        beforeWork.add(() -> {
+            boolean changes = planning.changes().stream().anyMatch(PlannedChange::changes);
+            if (!changes) {
+                instead.run();
+            }
+            return changes;
+        });
+        return this;
+    }
+
+    /// Asks for risks or refuses, by {@link belt.operations.invocation.Risks}, which a plan only names.
+    public Execution guarded(Step guard) {
+        return noting(guard).checking(guard);
+    }
+
+    /// What only a run does before its work.
+    public Execution checking(Step check) {
+        beforeWork.add(() -> {
+            check.run();
+            return true;
+        });
+        return this;
+    }
+
+    /// An ordinary question, which `-y` answers.
+    public Execution asking(String question) {
+        return checking(() -> call.prompt().confirm(question));
+    }
+
+    /// The work holds the lock of the cluster's state, and Ctrl-C ends it between two steps.
+    ///
+    /// @param name what others are told who find it locked
+    public Execution locking(ClusterContext cluster, String name) {
+        locked = cluster;
+        holder = name;
+        return this;
+    }
+
+    /// @return the exit code
+    public int run(Step work) throws InterruptedException {
+        return exit(() -> {
+            work.run();
+            return Exit.DONE;
+        });
+    }
+
+    /// As {@link #run}, with the work's own exit code.
+    public int exit(Work work) throws InterruptedException {
+        if (call.planning()) {
+            planning.changes().forEach(call.out()::plan);
+            for (Step step : inPlan) {
+                step.run();
+            }
+            return Exit.DONE;
+        }
+        for (Deadline.Condition each : beforeWork) {
+            if (!each.holds()) {
+                return Exit.DONE;
+            }
+        }
+        if (locked == null) {
+            return work.run();
+        }
+        try (var _ = call.interrupts().during(call.again());
+                var _ = MachineOperations.lock(locked, holder)) {
+            return work.run();
+        }
+    }
+}
