@@ -4,6 +4,7 @@ import belt.net.Cidr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /// Where the subnets of a cluster's networks shall come from: Docker's `--default-addr-pool` and its mask length.
 ///
@@ -22,12 +23,22 @@ public record PoolRequest(List<Cidr> ranges, OptionalInt maskLength) {
     private static final int SHORTEST_MASK = 9;
     private static final int LONGEST_MASK = 29;
 
-    /// @throws IllegalArgumentException if ranges overlap, or one is smaller than a network
+    private static final List<Cidr> RESERVED =
+            Stream.of("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/4")
+                    .map(Cidr::parse)
+                    .toList();
+
+    /// @throws IllegalArgumentException if ranges overlap, or one is reserved or smaller than a network
     public PoolRequest {
         ranges = List.copyOf(ranges);
         int mask = maskLength.orElse(USUAL_MASK);
         var seen = new ArrayList<Cidr>();
         for (Cidr range : ranges) {
+            if (RESERVED.stream().anyMatch(range::overlaps)) {
+                throw new IllegalArgumentException(
+                        range
+                                + " has loopback, link-local, multicast or reserved addresses, which no task can have");
+            }
             if (range.prefix() > mask) {
                 throw new IllegalArgumentException(
                         range + " is smaller than one network of the mask length " + mask);

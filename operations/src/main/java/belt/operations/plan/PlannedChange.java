@@ -97,7 +97,7 @@ public record PlannedChange(
                 + " "
                 + padded
                 + (name.isEmpty() ? "" : " " + name)
-                + (detail.isEmpty() ? "" : "  " + detail);
+                + (detail.isEmpty() ? "" : "  " + detail.replace("\n", "\\n"));
     }
 
     /// Its line, and the fields below it.

@@ -181,4 +181,16 @@ class ClusterFileReaderTest {
                 .hasMessageContaining("makes 12 names, more than the limit of 11");
         assertThat(ClusterFileReader.parse("f", text, 12).names()).hasSize(12);
     }
+
+    @Test
+    void aPoolOfAddressesThatNoTaskCanHaveIsRefused() {
+        for (String pool : List.of("127.0.0.0/8", "169.254.0.0/16", "224.1.0.0/16", "0.0.0.0/0")) {
+            String file =
+                    "cluster: a\ndefault-addr-pool: "
+                            + pool
+                            + "\nmachines: [{name: m1, role: manager}]\n";
+            assertThatThrownBy(() -> ClusterFileReader.parse("a.yaml", file))
+                    .hasMessageContaining(pool + " has loopback");
+        }
+    }
 }
