@@ -28,26 +28,24 @@ public interface Progress extends AutoCloseable {
     void close();
 
     /// Shows nothing.
-    Progress NONE = new NoProgress();
+    Progress NONE =
+            new Progress() {
+                @Override
+                public void expect(int count) {}
 
-    /// What {@link #NONE} is.
-    record NoProgress() implements Progress {
-        @Override
-        public void expect(int count) {}
+                @Override
+                public void state(String node, String what) {}
 
-        @Override
-        public void state(String node, String what) {}
+                @Override
+                public void done(String node, String what) {}
 
-        @Override
-        public void done(String node, String what) {}
+                @Override
+                public void failed(String node, String why) {}
 
-        @Override
-        public void failed(String node, String why) {}
+                @Override
+                public void note(String line) {}
 
-        @Override
-        public void note(String line) {}
-
-        @Override
-        public void close() {}
-    }
+                @Override
+                public void close() {}
+            };
 }

@@ -197,7 +197,7 @@ function showServices() {
   const rows = sorted.map(service => {
     const job = service.mode.endsWith('-job');
     const done = job ? service.completed : service.running;
-    const all = job ? service.completed + service.desired : service.desired;
+    const all = job ? Math.max(service.completed + service.running, service.desired) : service.desired;
     const row = make('tr');
     const name = make('th');
     name.scope = 'row';

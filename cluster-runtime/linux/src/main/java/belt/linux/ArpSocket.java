@@ -46,7 +46,7 @@ public final class ArpSocket implements AutoCloseable {
     /// The answers that have arrived since the last call, also those to the kernel's own questions.
     public List<Claim> receive() {
         var claims = new ArrayList<Claim>();
-        while (socket.receive().orElse(null) instanceof ByteBuffer in) {
+        for (ByteBuffer in = socket.receive(); in != null; in = socket.receive()) {
             if (in.getShort(6) == REPLY) {
                 byte[] mac = new byte[MAC_BYTES];
                 in.get(8, mac);

@@ -65,7 +65,11 @@ public final class PingSocket implements AutoCloseable {
     /// The replies that have arrived since the last call.
     public List<Reply> receive(int atMost) {
         var replies = new ArrayList<Reply>();
-        while (replies.size() < atMost && socket.receive().orElse(null) instanceof ByteBuffer in) {
+        while (replies.size() < atMost) {
+            ByteBuffer in = socket.receive();
+            if (in == null) {
+                break;
+            }
             replies.add(new Reply(Sockets.ipv4(in, SOURCE_AT), in.getShort(ICMP_AT + 4)));
         }
         return replies;

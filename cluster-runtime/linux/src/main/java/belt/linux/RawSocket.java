@@ -6,7 +6,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// A socket of a kind that Java lacks, in the network namespace of the thread that opened it. No call blocks. For one
 /// thread at a time.
@@ -93,16 +93,16 @@ final class RawSocket implements AutoCloseable {
     }
 
     void sendTo(ByteBuffer content, ByteBuffer socketAddress) {
-        packet.asByteBuffer().put(content.array());
-        address.asByteBuffer().put(socketAddress.array());
+        packet.asByteBuffer().put(0, content, 0, content.capacity());
+        address.asByteBuffer().put(0, socketAddress, 0, socketAddress.capacity());
         Sockets.send(descriptor, packet.asSlice(0, content.capacity()), address);
     }
 
-    /// The beginning of the next packet that has arrived, valid until the next call.
-    Optional<ByteBuffer> receive() {
+    /// The beginning of the next packet that has arrived, valid until the next call; null if there is none.
+    @Nullable ByteBuffer receive() {
         return Sockets.receive(descriptor, packet.fill((byte) 0)) > 0
-                ? Optional.of(packet.asByteBuffer())
-                : Optional.empty();
+                ? packet.asByteBuffer()
+                : null;
     }
 
     /// RFC 1071, of an even number of bytes from a position to the end.

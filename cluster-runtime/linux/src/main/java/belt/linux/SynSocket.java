@@ -58,7 +58,7 @@ public final class SynSocket implements AutoCloseable {
     /// The answers that have arrived since the last call.
     public List<Answer> receive() {
         var answers = new ArrayList<Answer>();
-        while (socket.receive().orElse(null) instanceof ByteBuffer in) {
+        for (ByteBuffer in = socket.receive(); in != null; in = socket.receive()) {
             byte flags = in.get(TCP_AT + 13);
             if ((flags & ACK) != 0 && (flags & (SYN | RESET)) != 0) {
                 answers.add(new Answer(in.getInt(TCP_AT + 8) - 1, (flags & SYN) != 0));

@@ -37,7 +37,7 @@ public enum Knock {
                                 Math.toIntExact(STEP.toMillis() * tries)));
                 return ACCEPTED;
             } catch (SocketTimeoutException | BindException _) {
-                continue;
+                // a new connection is quicker than the repetition of a lost packet
             } catch (IOException e) {
                 last = e instanceof ConnectException ? REFUSED : SILENT;
                 end.pause(STEP);

@@ -104,7 +104,8 @@ final class Probes {
         }
         var nodes = new ArrayList<ExaminedNode>();
         for (Known each : known) {
-            if (reports.get(each.number()) instanceof PathReport report) {
+            PathReport report = reports.get(each.number());
+            if (report != null) {
                 nodes.add(
                         new ExaminedNode(
                                 each.number(),

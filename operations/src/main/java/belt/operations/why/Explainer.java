@@ -85,7 +85,7 @@ public final class Explainer {
         List<Details.Task> shown =
                 tasks.stream()
                         .sorted(
-                                Comparator.comparing((TaskSummary task) ->
+                                Comparator.comparingInt((TaskSummary task) ->
                                                 Reasons.isLate(task) ? 0 : task.running() ? 1 : 2)
                                         .thenComparing(
                                                 task ->

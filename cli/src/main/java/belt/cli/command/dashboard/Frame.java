@@ -307,7 +307,10 @@ record Frame(
     private String service(Service service) {
         boolean job = service.mode().endsWith("-job");
         long done = job ? service.completed() : service.running();
-        long all = job ? service.completed() + service.desired() : service.desired();
+        long all =
+                job
+                        ? Math.max(service.completed() + service.running(), service.desired())
+                        : service.desired();
         int filled = all == 0 ? BAR : Math.toIntExact(Math.min(BAR, done * BAR / all));
         Tint tint = service.incomplete() ? Tint.BAD : Tint.GOOD;
         return line().cell(service.name(), NAME, Tint.PLAIN)

@@ -39,7 +39,7 @@ final class Ls implements Command {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         MachineOperations.Look look =
                 call.has(refresh)
-                        ? refreshed(call, clusterContext)
+                        ? refreshed(clusterContext)
                         : MachineOperations.shown(clusterContext);
         List<Machine> machines = look.machines();
         if (!call.arguments().isEmpty()) {
@@ -81,7 +81,7 @@ final class Ls implements Command {
                 .build();
     }
 
-    private static MachineOperations.Look refreshed(Call call, ClusterContext clusterContext)
+    private static MachineOperations.Look refreshed(ClusterContext clusterContext)
             throws InterruptedException {
         try (var _ = MachineOperations.lockToWrite(clusterContext, "ls --refresh")) {
             return MachineOperations.look(clusterContext, true);

@@ -53,7 +53,7 @@ final class ImportBelt implements Command {
             Optional<ClusterContext> clusterContext = clusters.take(cluster);
             if (clusterContext.isPresent()) {
                 taken.put(cluster.name(), clusterContext.get());
-                machines(call, importReport, cluster, clusterContext.get());
+                machines(importReport, cluster, clusterContext.get());
             }
         }
         ClusterContext active = taken.get(old.active());
@@ -69,10 +69,7 @@ final class ImportBelt implements Command {
 
     /// 2016's `init` kept a Docker Machine folder in the cluster's.
     private static void machines(
-            Call call,
-            ImportReport importReport,
-            OldBelt.Cluster cluster,
-            ClusterContext clusterContext)
+            ImportReport importReport, OldBelt.Cluster cluster, ClusterContext clusterContext)
             throws InterruptedException {
         Path store = cluster.folder().resolve("machine");
         if (Files.isDirectory(store.resolve("machines"))) {

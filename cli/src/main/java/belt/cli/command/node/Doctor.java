@@ -57,8 +57,9 @@ final class Doctor implements Command {
                             call,
                             diagnosis.nodes(),
                             node ->
-                                    repairs.get(node) instanceof String why
-                                            ? PlannedChange.update("node", node, "repair: " + why)
+                                    repairs.containsKey(node)
+                                            ? PlannedChange.update(
+                                                    "node", node, "repair: " + repairs.get(node))
                                             : PlannedChange.keep("node", node, "nothing to repair"))
                     .exit(() -> {
                         if (repairs.isEmpty()) {

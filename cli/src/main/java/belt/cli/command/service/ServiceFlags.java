@@ -46,6 +46,7 @@ final class ServiceFlags {
     }
 
     /// @param path where its value goes
+    @SuppressWarnings("ArrayRecordComponent") // passed on as varargs, and never compared
     private record Flag(Opt<?> option, String[] path) {}
 
     private static final long FIVE_SECONDS = Duration.ofSeconds(5).toNanos();

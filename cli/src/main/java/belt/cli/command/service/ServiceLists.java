@@ -25,6 +25,7 @@ final class ServiceLists {
     /// @param read makes an element of a list
     /// @param identity an added element replaces the one that has the same
     /// @param removal what `-rm` names of an element
+    @SuppressWarnings("ArrayRecordComponent") // passed on as varargs, and never compared
     private record Member(
             Opt<List<String>> add,
             Opt<List<String>> remove,

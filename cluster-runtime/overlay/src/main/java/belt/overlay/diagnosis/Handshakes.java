@@ -61,7 +61,8 @@ record Handshakes(String from, List<Target> targets) {
                     int port = target.purpose().port(first / 2 + round);
                     if (target.udp()) {
                         sendDatagram(port, target.address());
-                    } else if (sources.get(i).orElse(null) instanceof InetAddress source) {
+                    } else if (sources.get(i).isPresent()) {
+                        InetAddress source = sources.get(i).orElseThrow();
                         socket.send(
                                 new InetSocketAddress(source, port),
                                 target.address(),

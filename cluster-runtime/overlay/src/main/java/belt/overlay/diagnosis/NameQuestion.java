@@ -57,7 +57,7 @@ record NameQuestion(String from, List<InetAddress> servers, String name) {
                     boolean known = root || !answer.getSection(Section.ANSWER).isEmpty();
                     return new Attempt(Purpose.NAMES, from, to, "", 1, 1, known ? 0 : 1);
                 } catch (SocketTimeoutException | WireParseException _) {
-                    continue;
+                    // asked again
                 }
             } while (!end.passed());
         }

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
@@ -186,12 +185,13 @@ final class WayProbe {
                 host.in(Host.NODE, () -> TaskProcess.byAddress(addresses));
         var jobs = new ArrayList<Fanout.Job<List<Attempt>>>();
         for (OnNetwork network : networks) {
-            if (network.tasks().stream()
-                            .map(processes::get)
-                            .filter(Objects::nonNull)
+            TaskProcess task =
+                    network.tasks().stream()
+                            .filter(processes::containsKey)
                             .findFirst()
-                            .orElse(null)
-                    instanceof TaskProcess task) {
+                            .map(processes::get)
+                            .orElse(null);
+            if (task != null) {
                 Stream<Target> virtual =
                         network.services().stream()
                                 .filter(each -> !each.virtualAddress().isEmpty())
