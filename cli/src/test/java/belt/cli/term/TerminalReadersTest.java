@@ -17,7 +17,8 @@ class TerminalReadersTest {
     /// Classes that pass the standard input on to a program, here or on a machine.
     private static final List<String> PASS_ON =
             List.of(
-                    "belt.operations.compose.ComposeReader", // `-c -`
+                    "belt.operations.compose.ComposeReader",
+                    "belt.cli.command.resource.FileCreate", // `-c -`
                     "belt.cli.command.dockermachine.DriverFlags",
                     "belt.cli.command.dockermachine.Ssh",
                     "belt.cli.command.object.Put", // `belt put -`
