@@ -19,6 +19,7 @@ final class BasePackages {
     /// Copied if the host has them.
     private static final List<String> WELCOME =
             List.of(
+                    "docker-cli", // from Debian 13 on no longer a part of docker.io
                     "ca-certificates",
                     "busybox-static",
                     "sudo",
@@ -47,7 +48,7 @@ final class BasePackages {
 
     private BasePackages() {}
 
-    static List<String> required(MachineRecord.Init init) {
+    private static List<String> required(MachineRecord.Init init) {
         return init == MachineRecord.Init.TINI
                 ? REQUIRED
                 : Stream.concat(REQUIRED.stream(), SYSTEMD.stream()).toList();

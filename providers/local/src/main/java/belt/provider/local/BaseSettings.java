@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// Files that no package's list names, because they are created at installation: accounts, alternatives, PAM's common
 /// files, the list of trusted certificates, dpkg's database, sshd's settings.
 ///
-/// @param host the host's root folder
+/// @param host the root folder that the packages come from: this host's, or an image's
 /// @param base the new base's root folder
 record BaseSettings(Path host, Path base) {
     private static final List<String> FOLDERS =
@@ -150,19 +150,6 @@ record BaseSettings(Path host, Path base) {
         place(base.resolve("etc/mtab"), "../proc/self/mounts");
         copyTo("usr/share/base-files/dot.bashrc", "root/.bashrc");
         copyTo("usr/share/base-files/dot.profile", "root/.profile");
-        if (init == MachineRecord.Init.SYSTEMD) {
-            systemd();
-        }
-    }
-
-    /// Belt's own settings, for a base whose packages were installed regularly.
-    void ownSettings(MachineRecord.Init init) throws IOException {
-        Files.writeString(base.resolve("etc/ssh/sshd_config.d/10-belt.conf"), SSHD);
-        logins();
-        for (String key : List.of("ecdsa", "ed25519", "rsa")) {
-            Files.deleteIfExists(base.resolve("etc/ssh/ssh_host_" + key + "_key"));
-            Files.deleteIfExists(base.resolve("etc/ssh/ssh_host_" + key + "_key.pub"));
-        }
         if (init == MachineRecord.Init.SYSTEMD) {
             systemd();
         }

@@ -20,8 +20,7 @@ import java.util.stream.Stream;
 /// Used under the host folder's lock.
 ///
 /// @param folder where they are
-/// @param host the host's root folder
-record Bases(Path folder, Path host) {
+record Bases(Path folder) {
     /// Part of every digest: increment it when the content of bases changes.
     private static final String RECIPE = "4";
 
@@ -34,26 +33,32 @@ record Bases(Path folder, Path host) {
     }
 
     /// Ensures that a machine's base exists and is complete. If not, it is created again from the same packages,
-    /// provided the host still has them.
-    void require(String digest, MachineRecord.Init init) throws InterruptedException {
+    /// provided their source still has them.
+    void require(String digest, Path source, MachineRecord.Init init) throws InterruptedException {
         boolean whole = Files.isDirectory(root(digest)) && seal(digest).isWhole(root(digest));
-        if (!whole && !ensure(init).equals(digest)) {
+        if (!whole && !(DebianPackages.areIn(source) && ensure(source, init).equals(digest))) {
             throw new BeltException.OperationFailed(
                             LocalProblem.BASE_LOST,
                             "the base " + root(digest) + " is gone or damaged")
                     .withDetail(
-                            "this host's packages have changed since, so it cannot be made again");
+                            "its packages have changed or are gone, so it cannot be made again");
         }
     }
 
     /// Finds or creates the base for machines with that first process.
     ///
+    /// @param source the root folder of the system whose packages are copied: this host's, or an image's
     /// @return its digest
-    String ensure(MachineRecord.Init init) throws InterruptedException {
-        var packages =
-                DebianPackages.read(host.resolve("var/lib/dpkg"))
-                        .map(all -> all.closure(BasePackages.of(init)).values());
-        String digest = packages.map(all -> digest(init, all)).orElseGet(() -> foreignDigest(init));
+    String ensure(Path source, MachineRecord.Init init) throws InterruptedException {
+        Collection<DebianPackages.Installed> packages =
+                DebianPackages.read(source.resolve("var/lib/dpkg"))
+                        .orElseThrow(() ->
+                                new BeltException.OperationFailed(
+                                        LocalProblem.BASE_FAILED,
+                                        "the list of packages in " + source + " cannot be read"))
+                        .closure(BasePackages.of(init))
+                        .values();
+        String digest = digest(init, packages);
         if (Files.isDirectory(root(digest)) && seal(digest).isWhole(root(digest))) {
             return digest;
         }
@@ -61,11 +66,7 @@ record Bases(Path folder, Path host) {
         Path unfinished = folder.resolve(".new-" + RandomId.next());
         try {
             Files.createDirectories(unfinished);
-            if (packages.isPresent()) {
-                copyHost(unfinished, packages.get(), init);
-            } else {
-                debootstrap(unfinished, init);
-            }
+            copy(source, unfinished, packages, init);
             check(unfinished);
             seal(digest).remove();
             Files.move(unfinished, root(digest));
@@ -110,38 +111,27 @@ record Bases(Path folder, Path host) {
         return new BaseSeal(folder.resolve(digest + BaseSeal.SUFFIX));
     }
 
-    private void copyHost(
-            Path base, Collection<DebianPackages.Installed> packages, MachineRecord.Init init)
+    private static void copy(
+            Path source,
+            Path base,
+            Collection<DebianPackages.Installed> packages,
+            MachineRecord.Init init)
             throws IOException, InterruptedException {
-        var settings = new BaseSettings(host, base);
+        var settings = new BaseSettings(source, base);
         settings.skeleton();
-        var contents = new BaseContents(host, host.resolve("var/lib/dpkg"));
+        var contents = new BaseContents(source, source.resolve("var/lib/dpkg"));
         String paths = String.join("\0", contents.paths(packages)) + "\0";
         String copy =
                 // 1: a folder changed while it was read, which is normal on a running host
                 "(tar -C \"$0\" --no-recursion --null --verbatim-files-from -T - --xattrs -cf -"
                         + " || [ $? -le 1 ]) | tar -C \"$1\" --keep-directory-symlink --xattrs"
                         + " --xattrs-include='*' -xpf -";
-        Command.of("bash", "-o", "pipefail", "-c", copy, host.toString(), base.toString())
+        Command.of("bash", "-o", "pipefail", "-c", copy, source.toString(), base.toString())
                 .withStdin(paths)
                 .within(TIMEOUT)
                 .output();
         settings.complete(packages, init);
         Command.of("ldconfig", "-r", base.toString()).output();
-    }
-
-    /// For a host without dpkg: Debian's own tool creates the same from the network.
-    private void debootstrap(Path base, MachineRecord.Init init)
-            throws IOException, InterruptedException {
-        Command.of(
-                        "debootstrap",
-                        "--variant=minbase",
-                        "--include=" + String.join(",", BasePackages.required(init)),
-                        "stable",
-                        base.toString())
-                .within(TIMEOUT)
-                .output();
-        new BaseSettings(base, base).ownSettings(init);
     }
 
     private static void check(Path base) throws InterruptedException {
@@ -168,14 +158,6 @@ record Bases(Path folder, Path host) {
                 packages.stream()
                         .map(DebianPackages.Installed::nameAndVersion)
                         .collect(Collectors.joining("\n", RECIPE + "\n", ""));
-        return name(init, Sha256.ofText(text).substring(0, 16));
-    }
-
-    private static String foreignDigest(MachineRecord.Init init) {
-        return name(init, "debootstrap-" + RECIPE);
-    }
-
-    private static String name(MachineRecord.Init init, String digest) {
-        return init.name().toLowerCase(Locale.ROOT) + "-" + digest;
+        return init.name().toLowerCase(Locale.ROOT) + "-" + Sha256.ofText(text).substring(0, 16);
     }
 }

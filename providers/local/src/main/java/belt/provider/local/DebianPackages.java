@@ -48,6 +48,11 @@ final class DebianPackages {
         this.architecture = architecture;
     }
 
+    /// Whether the system with that root folder is Debian or a relative.
+    static boolean areIn(Path root) {
+        return Files.isRegularFile(root.resolve("var/lib/dpkg/status"));
+    }
+
     /// Empty if this is not Debian.
     static Optional<DebianPackages> read(Path dpkgFolder) {
         try {

@@ -20,8 +20,8 @@ public final class GuestMachine {
 
     /// Finds or creates the usual root of such machines in a folder, and removes older ones there.
     public static Path base(Path folder) throws InterruptedException {
-        var bases = new Bases(folder, LocalHost.usual().root());
-        String digest = bases.ensure(MachineRecord.Init.SYSTEMD);
+        var bases = new Bases(folder);
+        String digest = bases.ensure(LocalHost.usual().root(), MachineRecord.Init.SYSTEMD);
         bases.keepOnly(Set.of(digest));
         return bases.root(digest);
     }

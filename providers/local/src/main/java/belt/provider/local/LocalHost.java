@@ -34,7 +34,12 @@ record LocalHost(HostFolder shared, Path root, Supplier<CgroupLayout> cgroups) {
     }
 
     Bases bases() {
-        return new Bases(shared.bases(), root);
+        return new Bases(shared.bases());
+    }
+
+    /// The root folder whose packages the machines of an image are made of.
+    Path source(String image) {
+        return preflight().isDownloaded(image) ? DebianImage.ROOT : root;
     }
 
     Optional<Fabric> fabric() {
@@ -44,7 +49,7 @@ record LocalHost(HostFolder shared, Path root, Supplier<CgroupLayout> cgroups) {
     /// Ensures that a machine's prerequisites exist: its base, and the shared segment. Takes the host's lock.
     Fabric readyFor(MachineRecord record, ClusterFolder folder) throws InterruptedException {
         try (var _ = shared.lock()) {
-            bases().require(record.base(), record.init());
+            bases().require(record.base(), source(record.image()), record.init());
             shared.write(HostFolder.Entry.of(record, folder));
             return Fabric.ensure(shared.fabricFile(), !shared.entries().isEmpty());
         }

@@ -78,7 +78,17 @@ final class LocalProvider implements MachineProvider {
         var spec = request.spec().withRegion(LocalType.NAME).withImage(image);
         List<Batch> batches =
                 fresh.isEmpty() ? List.of() : List.of(Batch.of(fresh, spec, Price.ZERO));
-        return new CreatePlan(batches, existing, 1, List.of());
+        boolean downloads =
+                !fresh.isEmpty() && host.preflight().isDownloaded(image) && !DebianImage.isThere();
+        List<String> notes =
+                downloads
+                        ? List.of(
+                                image
+                                        + " is first installed from Debian's archive into "
+                                        + DebianImage.ROOT
+                                        + ", which takes some minutes")
+                        : List.of();
+        return new CreatePlan(batches, existing, 1, notes);
     }
 
     @Override
@@ -93,7 +103,11 @@ final class LocalProvider implements MachineProvider {
                         LocalSize.parse(batch.spec().size()));
         var creation = new MachineCreation(host, wanted, onState, SshWait.of(context));
         Preflight.requireRights();
-        host.preflight().require(init);
+        String image = batch.spec().image();
+        host.preflight().require(init, image);
+        if (host.preflight().isDownloaded(image)) {
+            DebianImage.install(context.timeout()); // takes minutes, so not under the host's lock
+        }
         String base = creation.register(context.around().clock().instant());
         return new Fanout(Math.min(MAX_PARALLEL, context.parallel()))
                 .run(

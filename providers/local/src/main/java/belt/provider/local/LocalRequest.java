@@ -38,11 +38,16 @@ record LocalRequest(
         }
         checkRegion(request.spec().region());
         request.regions().forEach(LocalRequest::checkRegion);
-        String image = host.preflight().image();
+        List<String> images = host.preflight().images();
         String asked = request.spec().image();
-        if (!List.of("", image).contains(asked)) {
+        String image = asked.isEmpty() ? images.getFirst() : asked;
+        if (!images.contains(image)) {
             throw new BeltException.InvalidInput(
-                    LocalProblem.IMAGE, "provider local has no image " + asked + ", only " + image);
+                    LocalProblem.IMAGE,
+                    "provider local has no image "
+                            + asked
+                            + ", only "
+                            + String.join(" and ", images));
         }
         String userData = request.spec().userData();
         if (!userData.isEmpty() && !userData.startsWith("#!")) {

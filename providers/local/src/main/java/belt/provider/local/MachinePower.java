@@ -18,7 +18,7 @@ record MachinePower(LocalHost host, ClusterFolder folder, SshWait sshWait) {
             MachineRecord record = require(machine);
             var processes = host.processes(record, folder);
             if (processes.init().isEmpty()) {
-                host.preflight().require(record.init());
+                host.preflight().require(record.init(), record.image());
                 Fabric fabric = host.readyFor(record, folder);
                 folder.write(record.started(BootId.current()));
                 processes.start(fabric, host.bases());

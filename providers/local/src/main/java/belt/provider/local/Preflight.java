@@ -63,11 +63,20 @@ record Preflight(Path host) {
         return List.copyOf(missing);
     }
 
-    /// @throws BeltException.Refused if a requirement of machines with that first process is not met
-    void require(MachineRecord.Init init) throws InterruptedException {
+    /// @throws BeltException.Refused if a requirement of machines with that first process and image is not met
+    void require(MachineRecord.Init init, String image) throws InterruptedException {
         var missing = new ArrayList<>(check());
-        if (init == MachineRecord.Init.SYSTEMD) {
-            packages(missing, BasePackages.SYSTEMD);
+        if (!isDownloaded(image)) {
+            if (init == MachineRecord.Init.SYSTEMD) {
+                packages(missing, BasePackages.SYSTEMD);
+            }
+        } else if (DebianPackages.areIn(host) && !hasDebootstrap()) {
+            missing.add(
+                    new Missing(
+                            "the package debootstrap",
+                            "it installs the image " + image,
+                            "apt-get install -y --no-install-recommends debootstrap",
+                            "debootstrap"));
         }
         if (!missing.isEmpty()) {
             Missing first = missing.getFirst();
@@ -91,10 +100,14 @@ record Preflight(Path host) {
         }
     }
 
+    private boolean hasDebootstrap() {
+        return Files.exists(host.resolve("usr/sbin/debootstrap"));
+    }
+
     private void packages(List<Missing> missing) {
-        if (Files.isRegularFile(host.resolve("var/lib/dpkg/status"))) {
+        if (DebianPackages.areIn(host)) {
             packages(missing, BasePackages.REQUIRED);
-        } else if (!Files.exists(host.resolve("usr/sbin/debootstrap"))) {
+        } else if (!hasDebootstrap()) {
             missing.add(
                     new Missing(
                             "the program debootstrap",
@@ -164,7 +177,20 @@ record Preflight(Path host) {
                 "");
     }
 
-    /// The image's name: the system that the machines' packages belong to, for example `debian-12`.
+    /// The images that machines can have here, the default first.
+    List<String> images() {
+        return isDownloaded(DebianImage.NAME) && DebianPackages.areIn(host)
+                ? List.of(image(), DebianImage.NAME)
+                : List.of(DebianImage.NAME);
+    }
+
+    /// Whether an image's packages come from Debian's archive instead of this host.
+    boolean isDownloaded(String image) {
+        return !DebianPackages.areIn(host)
+                || (image.equals(DebianImage.NAME) && !image.equals(image()));
+    }
+
+    /// The name of this host's system, for example `debian-12`.
     String image() {
         try {
             String id = "linux";

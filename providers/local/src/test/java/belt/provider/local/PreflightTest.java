@@ -1,6 +1,7 @@
 package belt.provider.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.provider.Missing;
 import java.io.IOException;
@@ -31,6 +32,47 @@ class PreflightTest {
         assertThat(new Preflight(host).check())
                 .extracting(Missing::what)
                 .contains("the program debootstrap");
+    }
+
+    @Test
+    void offersDebian13BesideTheHostsOwnPackages() throws IOException {
+        var preflight = new Preflight(host);
+        system("fedora", "43");
+        assertThat(preflight.images()).containsExactly("debian-13");
+        assertThat(preflight.isDownloaded("debian-13")).isTrue();
+
+        dpkg();
+        system("debian", "12");
+        assertThat(preflight.images()).containsExactly("debian-12", "debian-13");
+        assertThat(preflight.isDownloaded("debian-12")).isFalse();
+        assertThat(preflight.isDownloaded("debian-13")).isTrue();
+
+        system("debian", "13");
+        assertThat(preflight.images()).containsExactly("debian-13");
+        assertThat(preflight.isDownloaded("debian-13")).isFalse();
+    }
+
+    @Test
+    void asksForDebootstrapInsteadOfSystemdForAnImageThatIsDownloaded() throws IOException {
+        dpkg();
+        system("debian", "12");
+        var preflight = new Preflight(host);
+        assertThatThrownBy(() -> preflight.require(MachineRecord.Init.SYSTEMD, "debian-13"))
+                .hasMessageContaining("debootstrap")
+                .hasMessageNotContaining("systemd");
+        assertThatThrownBy(() -> preflight.require(MachineRecord.Init.SYSTEMD, "debian-12"))
+                .hasMessageContaining("systemd")
+                .hasMessageNotContaining("debootstrap");
+    }
+
+    private void dpkg() throws IOException {
+        Files.createFile(Files.createDirectories(host.resolve("var/lib/dpkg")).resolve("status"));
+    }
+
+    private void system(String id, String version) throws IOException {
+        Files.writeString(
+                Files.createDirectories(host.resolve("etc")).resolve("os-release"),
+                "ID=" + id + "\nVERSION_ID=" + version + "\n");
     }
 
     @Test
