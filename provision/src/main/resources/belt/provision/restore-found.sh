@@ -2,7 +2,12 @@
 cd /etc/belt/found || exit
 if [ "$(cat /proc/sys/kernel/hostname)" = "$1" ]; then
     [ "$(cat name)" = "$1" ] || hostname "$(cat name)" 2>/dev/null || cat name >/proc/sys/kernel/hostname
-    if [ -e hostname ]; then cat hostname >/etc/hostname; else rm -f /etc/hostname; fi
+    if [ -e hostname ]; then
+        cat hostname >/etc/hostname
+        chmod "$(stat -c %a hostname)" /etc/hostname
+    else
+        rm -f /etc/hostname
+    fi
     own='^127\.0\.1\.1[[:space:]]'
     grep -v "$own" /etc/hosts >hosts.now
     # in place: the file may be a mount
