@@ -44,13 +44,15 @@ class NetworksIT extends SharedCluster {
                 cluster: shop
                 provider: local
                 machines:
-                  - {name: "manager[1:3]", role: manager, size: 1gb}
-                  - {name: "worker[1:2]", size: 1gb}
-                """);
+                  - {name: "manager[1:3]", role: manager, size: 1gb, image: "%s"}
+                  - {name: "worker[1:2]", size: 1gb, image: "%s"}
+                """
+                        .formatted(Images.of("manager"), Images.of("worker")));
         for (String name : List.of("compose.yaml", "api.cgi", "password.txt")) {
             Files.copy(Path.of("src/test/resources/shop", name), operator.folder().resolve(name));
         }
         operator.belt("up", "-y", "shop.yaml").succeeds();
+        Images.check(operator);
         for (String node : NODES) {
             addresses.put(node, operator.belt("ip", node).succeeds().out().strip());
         }

@@ -28,10 +28,16 @@ class QuickstartIT extends SharedCluster {
 
     @Override
     void make() throws Exception {
-        Files.copy(
-                Operator.CLONE.resolve("examples/quickstart.yaml"),
-                operator.folder().resolve(FILE));
+        String file = Files.readString(Operator.CLONE.resolve("examples/quickstart.yaml"));
+        for (String role : List.of("manager", "worker")) {
+            String image = Images.of(role);
+            if (!image.isEmpty()) {
+                file = file.replaceFirst("- name: " + role + ".*", "$0\n    image: " + image);
+            }
+        }
+        operator.file(FILE, file);
         out = operator.belt("up", "-y", FILE).succeeds().out();
+        Images.check(operator);
     }
 
     @Override
