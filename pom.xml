@@ -402,7 +402,8 @@
       </activation>
       <properties>
         <groups>full</groups>
-        <excludedGroups/>
+        <!-- needs QEMU, and is a part of its own in dev/check -->
+        <excludedGroups>vm</excludedGroups>
       </properties>
     </profile>
     <!-- a test that is named runs, whatever its tier -->

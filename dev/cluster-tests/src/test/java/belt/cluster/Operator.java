@@ -120,8 +120,14 @@ final class Operator {
     /// Waits for a value that passes a test. Each value that was not seen before is progress, and renews the deadline.
     static <T> void await(String what, Supplier<T> look, Predicate<T> good)
             throws InterruptedException {
-        Deadline limit = Deadline.in(LONGEST_WAIT);
-        Deadline stall = Deadline.in(LONGEST_STALL);
+        await(what, look, good, LONGEST_STALL);
+    }
+
+    /// The same for something that may show no progress for that long.
+    static <T> void await(String what, Supplier<T> look, Predicate<T> good, Duration patience)
+            throws InterruptedException {
+        Deadline limit = Deadline.in(LONGEST_WAIT.minus(LONGEST_STALL).plus(patience));
+        Deadline stall = Deadline.in(patience);
         var seen = new HashSet<T>();
         while (true) {
             long asked = System.nanoTime();
@@ -130,7 +136,7 @@ final class Operator {
                 return;
             }
             if (seen.add(value)) {
-                stall = Deadline.in(LONGEST_STALL);
+                stall = Deadline.in(patience);
             }
             // a look that starts a JVM must leave the processors to what is waited for
             long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - asked);

@@ -66,6 +66,10 @@ final class Terminal {
         ok("[ ! -e %1$s.done ] || exit 0\n%2$s\ntouch %1$s.done".formatted(name, script));
     }
 
+    boolean isOpen() {
+        return operator != null;
+    }
+
     Operator operator() {
         return Objects.requireNonNull(operator, "the terminal is not open");
     }
