@@ -253,7 +253,9 @@ class OceanCommandsTest {
     void thePlanOfUpAnnouncesTheRulesBetweenSites() throws IOException {
         Files.writeString(folder.resolve("belt.yaml"), TWO_REGIONS);
         belt(0, "up", "belt.yaml", "--plan");
-        assertThat(out).contains("+ firewall digitalocean  between sites: open 51820-51821/udp");
+        assertThat(out)
+                .contains(
+                        "+ firewall digitalocean  for WireGuard and joins between sites: open 51820-51821/udp");
     }
 
     @Test

@@ -62,8 +62,10 @@ public final class FailureReport {
                         + VisibleText.of(
                                 style.recommended(
                                         problem.remedy().orElseGet(() -> fixOf(problem)))));
-        lines.add(
-                Tint.DIM.paint("more:", style.errColours()) + " belt help " + problem.code().id());
+        String page = "belt help " + problem.code().id();
+        if (problem.remedy().filter(page::equals).isEmpty()) {
+            lines.add(Tint.DIM.paint("more:", style.errColours()) + " " + page);
+        }
         return lines;
     }
 

@@ -178,7 +178,8 @@ class DockerOnNodeIT extends SharedCluster {
         operator.file("second.yaml", file.replace("cluster: office", "cluster: second"));
         Operator.Result refused = operator.belt("up", "-y", "second.yaml");
         assertThat(refused.code()).isNotZero();
-        assertThat(refused.err()).contains("is a node of another belt cluster");
+        assertThat(refused.err())
+                .contains("is a node of the cluster office", "try:  belt -c office rm s1");
         operator.belt("down", "-y", "--accept-risk", "data-loss", "second.yaml").succeeds();
         assertThat(onServer("docker node ls -q | wc -l; docker ps -q | wc -l")).isEqualTo("1\n2");
     }

@@ -32,7 +32,7 @@ class RefusedSitesIT {
                 2,
                 "its cluster address eth7 is neither one of its interfaces",
                 "it has eth0 (192.168.1.10)",
-                "try:  belt create any basement --driver generic --define cluster-address=eth0");
+                "try:  belt up belt.yaml");
     }
 
     @Test
@@ -42,7 +42,8 @@ class RefusedSitesIT {
                 2,
                 "the manager basement of site default has no public address",
                 "or make it a worker",
-                "try:  belt create any basement --driver generic --define public-address=ADDRESS");
+                "beltd was taken off basement again",
+                "try:  belt up belt.yaml");
     }
 
     @Test
@@ -52,7 +53,8 @@ class RefusedSitesIT {
                         + AcrossSitesIT.withServer(bed, "worker", ""),
                 6,
                 "the address pool 192.168.1.128/25 overlaps 192.168.1.0/24, a route, address or name server of basement",
-                "try:  belt help swarm.pool-in-use");
+                "beltd was taken off basement again",
+                "try:  belt up belt.yaml");
     }
 
     private void isRefused(String keys, int code, String... words) throws Exception {

@@ -10,7 +10,6 @@ import belt.operations.cluster.ClusterSites;
 import belt.operations.cluster.HelloSource;
 import belt.operations.cluster.MachineLabels;
 import belt.operations.cluster.Nodes;
-import belt.operations.cluster.OperateProblem;
 import belt.operations.cluster.TranslatedServers;
 import belt.operations.creation.Stage;
 import belt.operations.creation.StageLog;
@@ -365,13 +364,10 @@ public final class NodeProvisioning {
                 && Nodes.isExternal(machine)
                 && facts.content(NodePaths.TLS_CA).isPresent()
                 && !clusterContext.invocation().prompt().accepts(Risk.DATA_LOSS)) {
-            throw new BeltException.Refused(
-                            OperateProblem.OTHER_CLUSTER,
-                            machine.name()
-                                    + " ("
-                                    + machine.addresses().getFirst()
-                                    + ") is a node of another belt cluster")
-                    .withDetail("nothing was changed on it; its tasks would end");
+            throw OtherCluster.refusal(
+                    clusterContext.invocation().workspace(),
+                    machine,
+                    facts.content(NodePaths.TLS_CA).orElseThrow());
         }
         Set<String> addresses = addresses(machine, network, facts);
         boolean good =

@@ -103,15 +103,21 @@ public enum ResourceKind {
                 : new String[] {"TaskTemplate", "ContainerSpec", list};
     }
 
-    /// The names of the services that use one.
+    /// The names of the services that use it.
     public List<String> users(Resource resource, List<ServiceSummary> services) {
         return services.stream()
-                .filter(service ->
-                        service.spec().objects(path()).stream()
-                                .anyMatch(each -> refersTo(each, resource)))
+                .filter(service -> uses(service, resource))
                 .map(ServiceSummary::name)
                 .sorted(NaturalOrder.INSTANCE)
                 .toList();
+    }
+
+    private boolean uses(ServiceSummary service, Resource resource) {
+        if (resource.document().flag("Ingress")) { // no spec names it
+            return service.document().objects("Endpoint", "VirtualIPs").stream()
+                    .anyMatch(each -> each.text("NetworkID").equals(resource.id()));
+        }
+        return service.spec().objects(path()).stream().anyMatch(each -> refersTo(each, resource));
     }
 
     /// @param reference an element of the list at {@link #path}

@@ -1,5 +1,7 @@
 package belt.operations.up;
 
+import belt.core.BeltException;
+import belt.core.NameRanges;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.MachineLabels;
@@ -15,6 +17,7 @@ import belt.operations.node.NodeProvisioning;
 import belt.operations.power.NodeCleanup;
 import belt.operations.power.RollingNodeUpdate;
 import belt.provider.Machine;
+import belt.provision.ProvisionProblem;
 import belt.provision.system.SystemRelease;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +25,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Carries a plan out, step by step. Each step may be repeated: running `up` again after an interruption does what is
 /// left.
@@ -30,17 +34,21 @@ public final class UpRunner {
     private final ClusterChanges changes;
     private final Progress progress;
     private final boolean hello;
+    private final String again;
 
     /// Machine → what the file says of its system.
     private final Map<String, SystemRelease> systems = new HashMap<>();
 
     /// @param hello whether a service runs the image `hello`
+    /// @param again the command that applies the file once it is corrected
     public UpRunner(
             ClusterContext clusterContext,
             ClusterChanges changes,
             Progress progress,
-            boolean hello) {
+            boolean hello,
+            String again) {
         this.hello = hello;
+        this.again = again;
         this.clusterContext = clusterContext;
         this.changes = changes;
         this.progress = progress;
@@ -64,7 +72,7 @@ public final class UpRunner {
                 case UpStep.LoadImage(_, var names) -> provision.addAll(names);
                 case UpStep.CheckServers(var file, var names) -> {
                     provision(provision);
-                    changes.checkServers(file, machines(names), steps);
+                    checkServers(file, names, steps);
                 }
                 default -> {
                     provision(provision); // all groups' machines at once
@@ -80,14 +88,48 @@ public final class UpRunner {
             List<Machine> machines = machines(names);
             names.clear();
             progress.expect(machines.size());
-            OutcomeSummary.require(
-                    new NodeProvisioning(clusterContext, progress)
-                            .withRunningServers()
-                            .withHello(hello)
-                            .withSystems(systems)
-                            .provision(machines),
-                    "did not become nodes");
+            try {
+                OutcomeSummary.require(
+                        new NodeProvisioning(clusterContext, progress)
+                                .withRunningServers()
+                                .withHello(hello)
+                                .withSystems(systems)
+                                .provision(machines),
+                        "did not become nodes");
+            } catch (BeltException.InvalidInput e) {
+                throw e.code() == ProvisionProblem.CLUSTER_ADDRESS ? inFile(e, "") : e;
+            }
         }
+    }
+
+    /// Servers that this run has set up for a file which is then refused are given back: the corrected file starts anew.
+    private void checkServers(ClusterFile file, List<String> names, List<UpStep> steps)
+            throws InterruptedException {
+        try {
+            changes.checkServers(file, machines(names), steps);
+        } catch (BeltException.InvalidInput | BeltException.Conflict e) {
+            List<String> setUp =
+                    steps.stream()
+                            .flatMap(step ->
+                                    step instanceof UpStep.Provision each
+                                            ? each.names().stream()
+                                            : Stream.empty())
+                            .filter(names::contains)
+                            .toList();
+            if (setUp.isEmpty()) {
+                throw e;
+            }
+            run(new UpStep.RemoveMachines(setUp));
+            throw inFile(e, "beltd was taken off " + NameRanges.of(setUp) + " again; ");
+        }
+    }
+
+    private BeltException inFile(BeltException refusal, String done) {
+        return refusal.withDetail(
+                        refusal.detail().map(line -> line + "\n").orElse("")
+                                + done
+                                + "correct the file first")
+                .withRemedy(again);
     }
 
     private void run(UpStep step) throws InterruptedException {

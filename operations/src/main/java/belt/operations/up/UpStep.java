@@ -193,7 +193,7 @@ public sealed interface UpStep {
             return PlannedChange.create(
                     "firewall",
                     provider,
-                    "between sites: open 51820-51821/udp, 2377/tcp to everybody, 2376/tcp, 2378/tcp to their managers");
+                    "for WireGuard and joins between sites: open 51820-51821/udp, 2377/tcp to everybody, 2376/tcp, 2378/tcp to their managers");
         }
     }
 

@@ -95,7 +95,8 @@ final class Down implements Command {
                                         clusterContext,
                                         new ClusterChanges(clusterContext, apis, progress),
                                         progress,
-                                        false)
+                                        false,
+                                        call.again())
                                 .run(steps);
                     }
                     List<String> packages = PackageRecord.of(call.invocation()).packages();

@@ -158,7 +158,8 @@ final class Up implements Command {
                                                             new ClusterChanges(
                                                                     clusterContext, apis, recorded),
                                                             recorded,
-                                                            compose.runsHello())
+                                                            compose.runsHello(),
+                                                            call.again())
                                                     .run(agreed.steps()));
                 }
             }
@@ -252,7 +253,7 @@ final class Up implements Command {
             throws InterruptedException {
         try (Progress progress = call.progress("plan")) {
             var changes = new ClusterChanges(clusterContext, apis, progress);
-            return new UpRunner(clusterContext, changes, progress, false).cost(steps);
+            return new UpRunner(clusterContext, changes, progress, false, call.again()).cost(steps);
         }
     }
 

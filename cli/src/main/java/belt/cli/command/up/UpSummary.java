@@ -62,7 +62,7 @@ final class UpSummary {
         }
         call.out().line("");
         PortReport.show(call, PublishedPorts.ask(clusterContext, compose.published(), machines));
-        call.out().next("belt docker service ls");
+        call.out().next("belt service ls");
     }
 
     /// The file's machines, the active one first.
