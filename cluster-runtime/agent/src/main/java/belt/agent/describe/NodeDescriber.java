@@ -3,6 +3,7 @@ package belt.agent.describe;
 import belt.core.BeltException;
 import belt.engine.DockerEngine;
 import belt.engine.EngineFacts;
+import belt.engine.plugin.NetworkPlugin;
 import belt.model.EngineDescription;
 import belt.model.GenericResource;
 import belt.model.NodeDescription;
@@ -22,6 +23,11 @@ public final class NodeDescriber {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDescriber.class);
     private static final EngineDescription NO_ENGINE =
             new EngineDescription("", Map.of(), List.of());
+
+    /// The engine lists it from its first use on. A description that changed then would fail an update of the node under way.
+    private static final EngineDescription.Plugin OWN_DRIVER =
+            new EngineDescription.Plugin("Network", NetworkPlugin.DRIVER);
+
     private static final NodeDescription.TlsInfo NO_CERTIFICATE =
             new NodeDescription.TlsInfo("", "", "");
     private static final List<String> WITHOUT_NETWORKS =
@@ -155,7 +161,11 @@ public final class NodeDescriber {
                 hostname,
                 platform(),
                 new Resources(own.nanoCpus(), own.memoryBytes(), own.pids(), generic),
-                new EngineDescription(found.version(), all, found.plugins(), found.problem()),
+                new EngineDescription(
+                        found.version(),
+                        all,
+                        found.plugins().stream().filter(each -> !each.equals(OWN_DRIVER)).toList(),
+                        found.problem()),
                 NO_CERTIFICATE,
                 beltVersion,
                 onNetworks ? ON_NETWORKS : WITHOUT_NETWORKS,
