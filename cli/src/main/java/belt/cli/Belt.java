@@ -269,7 +269,7 @@ public final class Belt {
 
     private int interrupted() {
         int code = interrupts.exitCode() == 0 ? Exit.INTERRUPTED : interrupts.exitCode();
-        String goOn = interrupts.howToGoOn();
+        String goOn = interrupts.continuation();
         io.err()
                 .println(
                         "belt: interrupted"

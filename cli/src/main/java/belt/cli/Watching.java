@@ -22,11 +22,11 @@ import java.util.stream.Collectors;
 /// @param call as it would be run once
 record Watching(Command command, Call call) {
     private static final String CLEAR = "\u001b[H\u001b[2J\u001b[3J";
-    private static final Duration SHORTEST = Duration.ofMillis(100);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
 
     int run() throws InterruptedException {
         Duration every = Durations.parse(call.find(Globals.WATCH).orElseThrow());
-        Duration pause = every.compareTo(SHORTEST) < 0 ? SHORTEST : every;
+        Duration pause = every.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : every;
         Deadline end =
                 call.values().given(Globals.TIMEOUT)
                         ? Deadline.in(call.get(Globals.TIMEOUT))

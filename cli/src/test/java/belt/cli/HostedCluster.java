@@ -32,7 +32,7 @@ import java.util.function.Predicate;
 /// machine that is in no cluster. Which machine has which part changes as tests replace nodes.
 final class HostedCluster implements AutoCloseable {
     private static final int MACHINES = 6;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /// What belt notes on a node while it works on it.
     private static final String[] MARKS = {
@@ -80,7 +80,7 @@ final class HostedCluster implements AutoCloseable {
         var run = new BeltRun(folder);
         run.env.putAll(hosts.environment());
         run.env.put("BELT_YES", "true");
-        run.env.put("BELT_TIMEOUT", PATIENCE.toSeconds() + "s");
+        run.env.put("BELT_TIMEOUT", TIMEOUT.toSeconds() + "s");
         return run;
     }
 

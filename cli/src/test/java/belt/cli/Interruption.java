@@ -18,20 +18,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The ways in which a long change ends too early, and what an operator who reads belt's words does then.
+/// The ways in which an operation ends too early, and what an operator who reads belt's words does then.
 enum Interruption {
     /// The operator presses Ctrl-C, and later types the command that belt printed.
     CTRL_C,
 
-    /// belt is gone: nothing more of it arrives anywhere. Later `belt op ls` shows the operation, and `belt op attach` goes on.
+    /// belt is gone: nothing more of it arrives anywhere. Later `belt op ls` shows the operation, and `belt op attach` continues.
     KILL;
 
     private static final Pattern TO_GO_ON =
-            Pattern.compile("belt: interrupted; to go on: belt (.*)");
+            Pattern.compile("belt: interrupted; to continue: belt (.*)");
 
     /// Runs a command until one of its changes, which still takes effect.
     ///
-    /// @return the words that go on
+    /// @return the words that continue
     String cut(HostedCluster cluster, String line, Change at) {
         BeltRun run = cluster.operator();
         var interrupts = new CompletableFuture<Interrupts>();

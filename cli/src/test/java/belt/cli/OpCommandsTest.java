@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// `belt op` in a real cluster. The tests of each long change go on with it by `belt op attach`.
+/// `belt op` in a real cluster. The tests of each operation continue it by `belt op attach`.
 @ExtendWith(SharedCluster.Resolver.class)
 class OpCommandsTest {
     private static final Change FIRST_UPDATE = new Change("POST /nodes/ID/update", 1);

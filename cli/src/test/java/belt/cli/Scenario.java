@@ -9,11 +9,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
-/// A long change that can be made again and again in one cluster, and has the same end however it is interrupted.
+/// An operation that can be made again and again in one cluster, and has the same end however it is interrupted.
 ///
 /// @param prepare gives the cluster a reason for it
 record Scenario(Function<HostedCluster, Attempt> prepare) {
-    /// At the end of a line. belt leaves it out of what it recommends: whoever goes on accepts the risk again.
+    /// At the end of a line. belt leaves it out of what it recommends: whoever continues accepts the risk again.
     static final String COST = " --accept-risk cost";
 
     /// @param line the words behind `belt`
@@ -33,7 +33,7 @@ record Scenario(Function<HostedCluster, Attempt> prepare) {
         return changes.stream().map(each -> renamed(each, attempt.node() + ":", "NODE:")).toList();
     }
 
-    /// Interrupts it at a change, and goes on as belt recommends.
+    /// Interrupts it at a change, and continues as belt recommends.
     void run(HostedCluster cluster, Interruption how, Change at) {
         Attempt attempt = prepare.apply(cluster);
         String goOn = how.cut(cluster, attempt.line(), renamed(at, "NODE:", attempt.node() + ":"));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Work on nodes that was cut short: what belt says about it, and that the same command goes on.
+/// Work on nodes that was cut short: what belt says about it, and that the same command continues.
 class UnfinishedWorkTest {
     @TempDir private static Path folder;
     private static PlanWorld world;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// A Debian host in memory with files and packages. Other commands return what the test set, or do nothing and succeed.
 public final class FakeNode implements NodeConnection {
     private static final String FROM_INPUT = "eval \"$(cat)\"";
-    private static final Pattern LOOK = Pattern.compile("^for p in (.+); do\nif \\[ -L");
+    private static final Pattern STAT_SCRIPT = Pattern.compile("^for p in (.+); do\nif \\[ -L");
     private static final Pattern EXISTS = Pattern.compile("^\\[ -e (\\S+) ] && echo y$");
     private static final Pattern CONTENT = Pattern.compile("^base64 <(\\S+)$");
     private static final Pattern PACKAGES = Pattern.compile("for n in (.*); do ! has ");
@@ -133,7 +133,7 @@ public final class FakeNode implements NodeConnection {
 
     /// The output of the modules' scripts that read files and packages; null for other scripts.
     private @Nullable String look(String script) {
-        Matcher look = LOOK.matcher(script);
+        Matcher look = STAT_SCRIPT.matcher(script);
         if (look.find()) {
             return List.of(look.group(1).split(" ")).stream()
                     .map(path -> files.get(path.replaceFirst("/\\.$", "")))

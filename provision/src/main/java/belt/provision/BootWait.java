@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /// Waits until a machine's first boot is over. A cloud's machine accepts logins long before cloud-init has ended, which
 /// may still install packages, write files and restart daemons (docker/machine 4675).
 final class BootWait {
-    private static final Duration LOOK = Duration.ofSeconds(15);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(15);
 
     /// The exit codes of timeout(1): coreutils', busybox's.
     private static final Set<Integer> NOT_YET = Set.of(124, 143);
@@ -33,7 +33,7 @@ final class BootWait {
             fi
             timeout %d cloud-init status --wait 2>&1
             """
-                    .formatted(LOOK.toSeconds());
+                    .formatted(POLL_INTERVAL.toSeconds());
 
     private final SshSession session;
     private final StopRequest stop;

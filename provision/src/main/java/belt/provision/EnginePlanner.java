@@ -182,8 +182,7 @@ final class EnginePlanner {
         return PackageManager.find(facts.system().packageManager())
                 .flatMap(Distribution::using)
                 .map(similar ->
-                        unknown.withRemedy(
-                                "belt machine provision --os " + similar.id() + " " + spec.name()))
+                        unknown.withRemedy("belt repair --os " + similar.id() + " " + spec.name()))
                 .orElse(unknown);
     }
 

@@ -96,8 +96,8 @@ record EngineSettings(
                                                 .formatted(
                                                         spec.name(), NodePaths.ENGINE_CONFIG, key))
                                 .withDetail(
-                                        "nothing was changed on it; put your options into that file, then go on")
-                                .withRemedy("belt machine provision " + spec.name());
+                                        "nothing was changed on it; put your options into that file, then continue")
+                                .withRemedy("belt repair " + spec.name());
                     }
                     options.put(key, value);
                 });

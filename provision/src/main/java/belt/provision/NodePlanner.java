@@ -155,7 +155,7 @@ final class NodePlanner {
     }
 
     /// The daemons that must answer in the end, also if the plan is empty. A hanging beltd may be restarted, since its
-    /// tasks go on; restarting an engine may end its containers.
+    /// tasks continue; restarting an engine may end its containers.
     private List<NodePlan.Promise> promises(boolean withBeltd) {
         var promises = new ArrayList<NodePlan.Promise>();
         if (engine.wanted()) {

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Turns a node back into the machine that it was. Packages stay, and the engine goes on with its data and its other
+/// Turns a node back into the machine that it was. Packages stay, and the engine continues with its data and its other
 /// containers.
 public final class NodeRemover {
     /// belt's files in the folders of others.

@@ -6,7 +6,7 @@ import belt.core.ProblemCode;
 public enum ProvisionProblem implements ProblemCode {
     STEP_FAILED(
             "provision.step-failed",
-            "Read the last lines that the step printed, then run the same command again: it goes on there"),
+            "Read the last lines that the step printed, then run the same command again: it continues there"),
     CANNOT_WRITE(
             "provision.cannot-write",
             "Free space on the machine or make the folder writable, then run the same command again"),

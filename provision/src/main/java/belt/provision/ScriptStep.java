@@ -11,7 +11,7 @@ import java.util.List;
 
 /// Steps whose shell scripts are files beside this class.
 final class ScriptStep {
-    private static final Duration LONGEST = Duration.ofMinutes(15);
+    private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
     private ScriptStep() {}
 
@@ -27,7 +27,7 @@ final class ScriptStep {
                             + ShellWords.join(List.of(arguments))
                             + "\n";
             return new Step.Exec(
-                    purpose, head + new String(in.readAllBytes(), StandardCharsets.UTF_8), LONGEST);
+                    purpose, head + new String(in.readAllBytes(), StandardCharsets.UTF_8), TIMEOUT);
         } catch (IOException e) {
             throw new BeltException.Bug("cannot read " + file, e);
         }

@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 /// @param tasksPerNode how many tasks on other nodes one node may communicate with, counted per node
 public record SysctlProfile(int nodes, int tasksPerNode) {
     private static final long FLOOR = 8192;
-    private static final int USUAL_TASKS = 100;
+    private static final int DEFAULT_TASKS = 100;
     private static final Pattern SIZED = Pattern.compile("for up to (\\d{1,9}) neighbours");
 
     /// The profile for a cluster with the usual number of tasks.
     public static SysctlProfile ofCluster(int nodes) {
-        return new SysctlProfile(nodes, USUAL_TASKS);
+        return new SysctlProfile(nodes, DEFAULT_TASKS);
     }
 
     /// One kernel setting; a higher existing value stays.

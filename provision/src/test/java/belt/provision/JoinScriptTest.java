@@ -24,7 +24,7 @@ class JoinScriptTest {
             "-----BEGIN CERTIFICATE-----\n" + "A".repeat(600) + "\n-----END CERTIFICATE-----\n";
 
     /// EC2 accepts 16 KiB of user data; names and ticket are filled in later.
-    private static final int LONGEST = 14 << 10;
+    private static final int MAX_LENGTH = 14 << 10;
 
     private static String script(boolean engine, String operator) {
         return new JoinScript(
@@ -67,7 +67,7 @@ class JoinScriptTest {
                 .doesNotContain("PRIVATE KEY")
                 .doesNotContain("{{")
                 .doesNotContain("END_OF_OPERATOR");
-        assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(LONGEST);
+        assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(MAX_LENGTH);
     }
 
     @Test
@@ -192,7 +192,7 @@ class JoinScriptTest {
                         "add wireguard-go",
                         "certified='203.0.113.1:2377=172.31.0.1:2377'")
                 .doesNotContain("169.254")
-                .hasSizeLessThan(LONGEST);
+                .hasSizeLessThan(MAX_LENGTH);
         assertThat(script(true, "")).doesNotContain("wireguard", "public-addr");
     }
 

@@ -164,9 +164,7 @@ class SystemsTest {
         assertThatThrownBy(() -> plan(new TestFacts().release(clone, "apt-get"), Optional.empty()))
                 .isInstanceOfSatisfying(
                         BeltException.OperationFailed.class,
-                        e ->
-                                assertThat(e.remedy())
-                                        .hasValue("belt machine provision --os debian node1"));
+                        e -> assertThat(e.remedy()).hasValue("belt repair --os debian node1"));
     }
 
     @Test

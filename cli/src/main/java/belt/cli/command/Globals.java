@@ -99,7 +99,7 @@ public final class Globals {
                     MAX_NAMES,
                     HELP);
 
-    /// Options that are accepted anywhere. A command on which one has no effect says so and goes on.
+    /// Options that are accepted anywhere. A command on which one has no effect says so and continues.
     public static final List<Opt<?>> ACCEPTED =
             Stream.concat(ALL.stream(), Stream.of(DETACH, MAX_FAIL, CANARY, WATCH)).toList();
 

@@ -35,16 +35,16 @@ public final class Interrupts implements StopRequest {
 
     /// Begins work that must not be interrupted in the middle of a step.
     ///
-    /// @param howToGoOn the command that goes on after an interruption, shown at the end
-    public Scope during(String howToGoOn) {
-        return begin("to go on", howToGoOn);
+    /// @param continuation the command that continues after an interruption, shown at the end
+    public Scope during(String continuation) {
+        return begin("to continue", continuation);
     }
 
     /// Begins waiting for the cluster, which continues after an interruption.
     ///
     /// @param look the command that shows its progress
     public Scope watching(String look) {
-        return begin("the cluster goes on; to see how far it is", look);
+        return begin("the cluster continues; to see how far it is", look);
     }
 
     /// Begins a remote command that ends with this program.
@@ -60,7 +60,7 @@ public final class Interrupts implements StopRequest {
         return () -> Signals.restore("INT", before);
     }
 
-    /// After an interruption there is nothing to go on with.
+    /// After an interruption there is nothing to continue with.
     public void nothingBegun() {
         synchronized (lock) {
             goOn = null;
@@ -98,7 +98,7 @@ public final class Interrupts implements StopRequest {
         }
     }
 
-    /// What {@link #howToGoOn} is for; empty if no work was begun.
+    /// What {@link #continuation} is for; empty if no work was begun.
     public String meaning() {
         synchronized (lock) {
             return meaning;
@@ -106,7 +106,7 @@ public final class Interrupts implements StopRequest {
     }
 
     /// The command that helps after an interruption; null if no work was begun.
-    public @Nullable String howToGoOn() {
+    public @Nullable String continuation() {
         synchronized (lock) {
             return goOn;
         }
@@ -132,7 +132,7 @@ public final class Interrupts implements StopRequest {
         }
         io.screen().interrupt();
         if (again) {
-            String command = howToGoOn();
+            String command = continuation();
             io.err()
                     .println(
                             "belt: ended at once"
@@ -140,7 +140,7 @@ public final class Interrupts implements StopRequest {
             Runtime.getRuntime().halt(128 + number);
         }
         io.err().println();
-        if (howToGoOn() != null) {
+        if (continuation() != null) {
             io.err().println("belt: finishing the step in hand; Ctrl-C again ends at once");
         }
         if (current != null) {

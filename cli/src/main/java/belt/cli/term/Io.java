@@ -70,7 +70,7 @@ public record Io(
         return out instanceof ResultStream results ? results.loss() : Optional.empty();
     }
 
-    /// The input for a program on another machine, to be closed at its end. This process can go on reading afterwards.
+    /// The input for a program on another machine, to be closed at its end. This process can continue reading afterwards.
     public InputStream forRemoteProgram() {
         if (terminals.in() && isOfProcess()) {
             try {

@@ -10,7 +10,7 @@ public final class ProgressDisplay {
     ///
     /// @param kind `auto`, `tty`, `plain`, `json` or `off`
     /// @param verbosity negative for `-q`, else the number of `-v`
-    /// @param operation what goes on, for the JSON events
+    /// @param operation what is being done, for the JSON events
     public static Progress of(
             Io io, String kind, int verbosity, boolean colours, String operation) {
         String chosen = kind.equals("auto") ? automatic(io, verbosity < 0) : kind;

@@ -104,7 +104,7 @@ public record TerminalPrompt(Io io, boolean yes, List<Risk> accepted) implements
                 io.screen()
                         .ask(
                                 io.in(),
-                                VisibleText.of(question) + " Type " + name + " to go on: ",
+                                VisibleText.of(question) + " Type " + name + " to continue: ",
                                 true);
         if (!answer.equals(name)) {
             throw declined();

@@ -55,7 +55,7 @@ public final class CannedApi implements AutoCloseable {
     private final Map<Integer, String> standings = new ConcurrentHashMap<>();
     private final Set<Integer> leaderless = ConcurrentHashMap.newKeySet();
 
-    /// One whose belt has ended.
+    /// One whose client has exited.
     private static final String OPERATION =
             """
             {"state":"running","command":"belt restart node2","began":"2026-05-04T10:00:00Z","seen":"2026-05-04T10:00:00Z"}\

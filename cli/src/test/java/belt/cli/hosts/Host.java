@@ -19,7 +19,7 @@ public final class Host {
         /// @param tlsFiles name → text
         void start(String version, Map<String, String> tlsFiles);
 
-        /// Stops it; its tasks go on.
+        /// Stops it; its tasks continue.
         void stop();
 
         /// How many tasks run on the machine.

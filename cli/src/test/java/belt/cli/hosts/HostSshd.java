@@ -123,7 +123,7 @@ final class HostSshd implements AutoCloseable {
         }
 
         @Override
-        public void destroy(ChannelSession channel) {} // as on a machine, a script goes on
+        public void destroy(ChannelSession channel) {} // as on a machine, a script continues
 
         @Override
         public void setInputStream(InputStream stream) {

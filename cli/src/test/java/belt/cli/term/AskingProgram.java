@@ -44,13 +44,13 @@ final class AskingProgram {
                 prompt.confirm("Sure?", Risk.DATA_LOSS);
             }
         },
-        CONFIRM_TYPED("confirmTyped(String,Risk,String)", "prod", true, "to go on: ") {
+        CONFIRM_TYPED("confirmTyped(String,Risk,String)", "prod", true, "to continue: ") {
             @Override
             void ask(TerminalPrompt prompt) {
                 prompt.confirmTyped("Sure?", Risk.DATA_LOSS, "prod");
             }
         },
-        CONFIRM_BY_NAME("confirmByName(String,String)", "prod", true, "to go on: ") {
+        CONFIRM_BY_NAME("confirmByName(String,String)", "prod", true, "to continue: ") {
             @Override
             void ask(TerminalPrompt prompt) {
                 prompt.confirmByName("Sure?", "prod");

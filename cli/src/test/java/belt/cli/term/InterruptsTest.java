@@ -50,7 +50,7 @@ class InterruptsTest {
             assertThatThrownBy(scope::check).isInstanceOf(InterruptedException.class);
         }
         assertThat(interrupts.exitCode()).isEqualTo(143);
-        assertThat(interrupts.howToGoOn()).isEqualTo("belt resume");
+        assertThat(interrupts.continuation()).isEqualTo("belt resume");
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .contains("finishing the step in hand; Ctrl-C again ends at once");
     }

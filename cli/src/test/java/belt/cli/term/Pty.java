@@ -16,7 +16,7 @@ import java.util.List;
 /// A program on a pseudo-terminal of its own (`script` of util-linux), with methods to read and type.
 final class Pty implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
-    private static final Duration LOOK = Duration.ofMillis(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final Process process;
     private final StringBuilder shown = new StringBuilder();
@@ -74,7 +74,7 @@ final class Pty implements AutoCloseable {
     ///
     /// @return what was shown up to its end
     String await(String text) throws InterruptedException {
-        if (!Deadline.in(TIMEOUT).await(LOOK, () -> rest().contains(text))) {
+        if (!Deadline.in(TIMEOUT).await(POLL_INTERVAL, () -> rest().contains(text))) {
             fail("'" + text + "' did not appear in:\n" + rest());
         }
         synchronized (shown) {
@@ -87,7 +87,7 @@ final class Pty implements AutoCloseable {
 
     /// Checks that nothing more appears for this long.
     void staysAsItIs(Duration time) throws InterruptedException {
-        boolean more = Deadline.in(time).await(LOOK, () -> !rest().isEmpty());
+        boolean more = Deadline.in(time).await(POLL_INTERVAL, () -> !rest().isEmpty());
         assertThat(more).as("shown after the question: %s", rest()).isFalse();
     }
 

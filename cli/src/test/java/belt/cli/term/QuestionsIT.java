@@ -260,7 +260,7 @@ class QuestionsIT {
             terminal.await("others again? [y/N] ");
             terminal.staysAsItIs(A_WHILE);
             terminal.type("\n");
-            terminal.await("belt resume goes on");
+            terminal.await("belt resume continues");
         }
         assertThat(folder.resolve(".belt/default/fake/n1")).exists();
     }

@@ -140,7 +140,7 @@ public record ClusterOverview(List<Node> nodes, List<Service> services, List<Sam
         }
     }
 
-    /// The cluster's figures at one time.
+    /// The cluster's metrics at one time.
     ///
     /// @param failed tasks that failed since the sample before
     public record Sample(Instant at, long nodes, long down, long running, long failed) {

@@ -36,7 +36,7 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    private static final int LONGEST_LINE = 64 << 10;
+    private static final int MAX_LINE = 64 << 10;
 
     private final Link link;
     private final InputStream in;
@@ -154,7 +154,7 @@ final class Connection implements AutoCloseable {
     static String line(InputStream in) throws IOException {
         var line = new ByteArrayOutputStream(80);
         for (int c = in.read(); c != '\n'; c = in.read()) {
-            if (c < 0 || line.size() > LONGEST_LINE) {
+            if (c < 0 || line.size() > MAX_LINE) {
                 throw new EOFException("the connection was closed");
             }
             if (c != '\r') {

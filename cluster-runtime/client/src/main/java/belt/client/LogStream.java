@@ -20,7 +20,7 @@ public final class LogStream implements AutoCloseable {
     public record Line(boolean error, String taskId, String nodeId, String text) {}
 
     private static final int HEAD = 8;
-    private static final int LONGEST = 16 << 20;
+    private static final int MAX_LENGTH = 16 << 20;
     private static final String PREFIX = "com.docker.swarm.";
 
     private final InputStream in;
@@ -48,7 +48,7 @@ public final class LogStream implements AutoCloseable {
                             | (head[5] & 0xFF) << 16
                             | (head[6] & 0xFF) << 8
                             | head[7] & 0xFF;
-            if (length < 0 || length > LONGEST) {
+            if (length < 0 || length > MAX_LENGTH) {
                 throw new IOException("a line of " + length + " bytes");
             }
             byte[] line = in.readNBytes(length);

@@ -3,8 +3,9 @@ package belt.core;
 /// Failures that belong to no single module.
 public enum CoreProblem implements ProblemCode {
     INTERNAL("internal", "Report it with the support bundle that the message names"),
-    INTERRUPTED("interrupted", "Run the same command again: it goes on where it stopped"),
-    DEADLINE("deadline-passed", "Give --timeout more time, or look again later: the work goes on"),
+    INTERRUPTED("interrupted", "Run the same command again: it continues where it stopped"),
+    DEADLINE(
+            "deadline-passed", "Give --timeout more time, or look again later: the work continues"),
     NODES_FAILED(
             "nodes-failed",
             "Read the reason of each group of nodes, then run the same command for those nodes"),

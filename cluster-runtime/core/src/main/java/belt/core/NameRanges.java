@@ -9,7 +9,7 @@ import java.util.TreeSet;
 /// Writes many names as one short pattern: `w1, w2, w3, w7, db` → `db,w[1:3,7]`. The reverse of {@link NodePattern}.
 public final class NameRanges {
     /// The most digits that a {@link NodePattern} reads as a number.
-    private static final int MOST_DIGITS = 18;
+    private static final int MAX_DIGITS = 18;
 
     private NameRanges() {}
 
@@ -21,7 +21,7 @@ public final class NameRanges {
         for (String name : sorted) {
             int end = endOfNumber(name);
             int start = startOfNumber(name, end);
-            if (start == end || end - start > MOST_DIGITS) {
+            if (start == end || end - start > MAX_DIGITS) {
                 series.put(new Frame(name, ""), List.of());
                 continue;
             }
@@ -79,7 +79,7 @@ public final class NameRanges {
             return first.equals(last);
         }
 
-        /// Whether a range that goes on to this number makes exactly these digits. Zeros in front set its width.
+        /// Whether a range that continues to this number makes exactly these digits. Zeros in front set its width.
         boolean precedes(String digits) {
             int width = first.startsWith("0") && first.length() > 1 ? first.length() : 0;
             String next = Long.toString(Long.parseLong(last) + 1);

@@ -29,10 +29,10 @@ final class ContainerRecovery implements EngineEvents.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerRecovery.class);
 
     /// Many starts of containers share one look.
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /// A container that is slow to stop must not keep clients from all others.
-    private static final Duration LONGEST_HOLD = Duration.ofSeconds(20);
+    private static final Duration MAX_HOLD = Duration.ofSeconds(20);
 
     private final DockerEngine engine;
     private final @Nullable SocketMounts mounts;
@@ -62,7 +62,7 @@ final class ContainerRecovery implements EngineEvents.Listener, AutoCloseable {
 
     /// See {@link NodeHost#awaitContainers}.
     void awaitFirstLook() throws InterruptedException {
-        if (!firstLook.await(LONGEST_HOLD.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!firstLook.await(MAX_HOLD.toMillis(), TimeUnit.MILLISECONDS)) {
             firstLook.countDown();
         }
     }
@@ -89,7 +89,7 @@ final class ContainerRecovery implements EngineEvents.Listener, AutoCloseable {
                 wakeUps.drainPermits();
                 look();
                 firstLook.countDown();
-                Deadline.in(BETWEEN_LOOKS).pause(BETWEEN_LOOKS);
+                Deadline.in(POLL_INTERVAL).pause(POLL_INTERVAL);
             }
         } catch (InterruptedException e) {
             LOG.debug("stopped recovering containers");

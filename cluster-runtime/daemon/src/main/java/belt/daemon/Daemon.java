@@ -58,7 +58,7 @@ public final class Daemon implements AutoCloseable {
 
     /// Starts a daemon.
     ///
-    /// @param fatal is told when the node cannot go on
+    /// @param fatal is told when the node cannot continue
     /// @param front what receives the requests in place of the API, given the API
     public Daemon(
             DaemonConfig config,

@@ -33,7 +33,7 @@ record DaemonApi(
     private static final Duration HEAD_TIME = Duration.ofSeconds(20);
 
     /// @param front what receives the requests in place of the API, given the API
-    /// @param background runs work that goes on until it is interrupted
+    /// @param background runs work that continues until it is interrupted
     ApiServer start(
             List<Listener> listeners, UnaryOperator<ApiHandler> front, Executor background) {
         return ApiServer.start(

@@ -50,7 +50,7 @@ final class LocalRuntime implements NodeHost {
     private static final Logger LOG = LoggerFactory.getLogger(LocalRuntime.class);
 
     /// The interval of the engine's health checks.
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
 
     /// One in this many checks covers the whole host (swarm-semantics §4.1: every 20 s).
     private static final int WHOLE = 4;
@@ -177,15 +177,15 @@ final class LocalRuntime implements NodeHost {
                         if (changed) {
                             onChange.run();
                         }
-                        timer.after(LOOK_AGAIN, () -> look(number + 1));
+                        timer.after(RECHECK_INTERVAL, () -> look(number + 1));
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     } catch (RuntimeException e) { // outermost frame of this thread
                         LOG.warn(
                                 "reading the host's resources failed, retrying in {}",
-                                LOOK_AGAIN,
+                                RECHECK_INTERVAL,
                                 e);
-                        timer.after(LOOK_AGAIN, () -> look(number + 1));
+                        timer.after(RECHECK_INTERVAL, () -> look(number + 1));
                     }
                 });
     }
@@ -265,7 +265,7 @@ final class LocalRuntime implements NodeHost {
     @Override
     public Executor executor(NodeId id) {
         var executors = new EnumMap<TaskRuntime, Executor>(TaskRuntime.class);
-        var startLimiter = new StartLimiter(StartLimiter.USUAL);
+        var startLimiter = new StartLimiter(StartLimiter.DEFAULT_LIMIT);
         closeExecutors();
         var exec =
                 new ExecExecutor(

@@ -17,7 +17,7 @@ import belt.model.Role;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/// A cluster that goes on from a backup.
+/// A cluster that continues from a backup.
 class RestoreTest {
     @AutoClose private final TestCluster cluster = TestCluster.builder().start();
     private final TestNode one = cluster.add();

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class EngineEvents implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EngineEvents.class);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
 
     /// Receives events on the stream's own thread: it must not wait for the engine.
     public interface Listener {
@@ -59,7 +59,7 @@ public final class EngineEvents implements AutoCloseable {
     }
 
     private void run(String path) {
-        var backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+        var backoff = new Backoff(FIRST_PAUSE, MAX_PAUSE);
         try {
             while (!isClosed()) {
                 try (EngineApi.Stream stream = api.stream("GET", path, Map.of())) {

@@ -9,7 +9,7 @@ import java.io.InputStream;
 /// Demultiplexes the engine's log streams: frames of an eight-byte header (stream, three zeros, big-endian length)
 /// without a terminal, raw bytes with one.
 final class LogFrames {
-    private static final int LONGEST_LINE = 16 * 1024;
+    private static final int MAX_LINE = 16 * 1024;
 
     private LogFrames() {}
 
@@ -51,7 +51,7 @@ final class LogFrames {
         var line = new ByteArrayOutputStream();
         for (int next = in.read(); next >= 0; next = in.read()) {
             line.write(next);
-            if (next == '\n' || line.size() >= LONGEST_LINE) {
+            if (next == '\n' || line.size() >= MAX_LINE) {
                 sink.line(1, line.toByteArray());
                 line.reset();
             }

@@ -51,7 +51,7 @@ final class EventsApi {
         });
     }
 
-    /// Goes on where it was when the engine has been away.
+    /// Continues where it was when the engine has been away.
     private void follow(
             Member member,
             ApiVersion version,

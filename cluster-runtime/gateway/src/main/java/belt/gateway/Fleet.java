@@ -55,7 +55,7 @@ final class Fleet implements AutoCloseable {
         this.notices = notices;
     }
 
-    /// Finds the engines, asks each who it is, and goes on doing so.
+    /// Finds the engines, asks each who it is, and continues doing so.
     ///
     /// @param notices receives a line when an engine comes, goes, or falls silent
     static Fleet open(Source source, Consumer<String> notices) throws InterruptedException {

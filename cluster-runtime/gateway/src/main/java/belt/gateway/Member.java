@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /// An engine behind the gateway. While it is known to be silent, requests to it fail at once; {@link Fleet} tries it again.
 final class Member {
-    private static final Duration LONGEST_LOOK = Duration.ofSeconds(10);
-    private static final Duration LONGEST_WORK = Duration.ofMinutes(10);
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration MAX_WORK = Duration.ofMinutes(10);
 
     /// What an engine says of itself.
     ///
@@ -164,7 +164,7 @@ final class Member {
             String method, String target, Map<String, String> headers, byte @Nullable [] body)
             throws IOException {
         try {
-            Duration limit = method.equals("GET") ? LONGEST_LOOK : LONGEST_WORK;
+            Duration limit = method.equals("GET") ? MAX_POLL_INTERVAL : MAX_WORK;
             return engine.ask(method, target, headers, body, limit);
         } catch (IOException e) {
             if (!Thread.currentThread().isInterrupted()) {

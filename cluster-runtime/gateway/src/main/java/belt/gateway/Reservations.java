@@ -8,7 +8,7 @@ final class Reservations {
     private static final long BILLION = 1_000_000_000;
 
     /// The kernel's period in microseconds where none is set.
-    private static final long USUAL_PERIOD = 100_000;
+    private static final long DEFAULT_PERIOD = 100_000;
 
     private Reservations() {}
 
@@ -16,7 +16,7 @@ final class Reservations {
         long cpus = hostConfig.number("NanoCpus");
         if (cpus == 0 && hostConfig.number("CpuQuota") > 0) {
             long period = hostConfig.number("CpuPeriod");
-            cpus = hostConfig.number("CpuQuota") * BILLION / (period > 0 ? period : USUAL_PERIOD);
+            cpus = hostConfig.number("CpuQuota") * BILLION / (period > 0 ? period : DEFAULT_PERIOD);
         }
         long memory = Math.max(hostConfig.number("Memory"), hostConfig.number("MemoryReservation"));
         return new Resources(cpus, memory);

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 final class Spread {
     private static final int CHUNK_BYTES = 64 << 10;
     private static final int CHUNKS_AHEAD = 16;
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private sealed interface Item {
         record Bytes(ByteBuffer bytes) implements Item {}
@@ -66,7 +66,7 @@ final class Spread {
         private boolean ended;
 
         void offer(Item item) throws InterruptedException {
-            if (!closed && !items.offer(item, PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!closed && !items.offer(item, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 closed = true;
                 items.clear();
                 items.add(new Item.Broken("it was too slow"));
@@ -107,7 +107,7 @@ final class Spread {
             }
         }
 
-        /// Lets the others go on.
+        /// Lets the others continue.
         @Override
         public void close() {
             closed = true;

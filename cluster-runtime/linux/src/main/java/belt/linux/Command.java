@@ -32,12 +32,12 @@ public record Command(
         Duration deadline,
         @Nullable NetNamespace network) {
     /// The default time limit.
-    private static final Duration USUAL = Duration.ofSeconds(30);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
     /// The pause between two reads of a program's output: short while it prints, longer while it does not.
-    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(1);
+    private static final Duration MIN_PAUSE = Duration.ofMillis(1);
 
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(32);
+    private static final Duration MAX_PAUSE = Duration.ofMillis(32);
 
     private static final int NOT_FOUND = 127;
 
@@ -59,7 +59,7 @@ public record Command(
     }
 
     public static Command of(List<String> arguments) {
-        return new Command(arguments, "", Map.of(), null, USUAL, null);
+        return new Command(arguments, "", Map.of(), null, DEFAULT_TIMEOUT, null);
     }
 
     public Command withStdin(String text) {
@@ -101,7 +101,7 @@ public record Command(
             }
             // No read may block: the JDK closes the pipes at the program's end only if none does,
             // and the result would depend on which came first.
-            Duration pause = SHORTEST_PAUSE;
+            Duration pause = MIN_PAUSE;
             while (true) {
                 boolean ended = process.waitFor(pause);
                 int read =
@@ -117,8 +117,8 @@ public record Command(
                     throw timeout();
                 }
                 if (read > 0) {
-                    pause = SHORTEST_PAUSE;
-                } else if (pause.compareTo(LONGEST_PAUSE) < 0) {
+                    pause = MIN_PAUSE;
+                } else if (pause.compareTo(MAX_PAUSE) < 0) {
                     pause = pause.multipliedBy(2);
                 }
             }

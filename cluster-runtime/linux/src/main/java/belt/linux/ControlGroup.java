@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// One group of processes in every hierarchy of the host. Creating, limiting and removing are idempotent.
 public final class ControlGroup {
-    private static final Duration LOOK = Duration.ofMillis(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
     private static final int SIGKILL = 9;
 
     private final CgroupLayout layout;
@@ -92,7 +92,7 @@ public final class ControlGroup {
             return;
         }
         setFrozen(false);
-        if (!Deadline.in(timeout).await(LOOK, this::killOnce)) {
+        if (!Deadline.in(timeout).await(POLL_INTERVAL, this::killOnce)) {
             throw new BeltException.OperationFailed(
                     LinuxProblem.CGROUP,
                     "processes "
@@ -110,7 +110,7 @@ public final class ControlGroup {
     public void remove(Duration timeout) throws InterruptedException {
         Deadline deadline = Deadline.in(timeout);
         for (Path folder : folders()) {
-            if (!deadline.await(LOOK, () -> removeOnce(folder))) {
+            if (!deadline.await(POLL_INTERVAL, () -> removeOnce(folder))) {
                 throw new BeltException.OperationFailed(
                         LinuxProblem.CGROUP, "control group " + folder + " is still in use");
             }
@@ -119,7 +119,7 @@ public final class ControlGroup {
             Path parent = folder(hierarchy).getParent();
             if (parent != null && !parent.equals(hierarchy.root())) {
                 // the kernel still counts the removed group for a moment
-                deadline.await(LOOK, () -> removeParentOnce(parent));
+                deadline.await(POLL_INTERVAL, () -> removeParentOnce(parent));
             }
         }
     }

@@ -14,7 +14,7 @@ import java.time.Duration;
 ///
 /// The file may be removed by the holder, with {@link #remove}; waiting callers then detect this and create a new one.
 public final class FileLock implements AutoCloseable {
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private final Path file;
     private final int fd;
@@ -33,7 +33,7 @@ public final class FileLock implements AutoCloseable {
             throws InterruptedException {
         Deadline deadline = Deadline.in(timeout);
         int[] got = {-1};
-        if (!deadline.await(LOOK, () -> (got[0] = attempt(file)) >= 0)) {
+        if (!deadline.await(POLL_INTERVAL, () -> (got[0] = attempt(file)) >= 0)) {
             throw new BeltException.Conflict(
                             LinuxProblem.LOCK_HELD, file + " is held by " + holderOf(file))
                     .withDetail("waited " + timeout.toSeconds() + " s for it");

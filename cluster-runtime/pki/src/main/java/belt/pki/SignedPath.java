@@ -23,7 +23,7 @@ import java.util.Set;
 final class SignedPath {
     /// A leaf, a cross-signed intermediate, and a root that the checking side does not know: longer chains are
     /// rejected.
-    private static final int LONGEST = 3;
+    private static final int MAX_LENGTH = 3;
 
     private SignedPath() {}
 
@@ -32,7 +32,7 @@ final class SignedPath {
         // servers also send the root, for joining nodes; as a trust anchor it must not be in the
         // path
         var path = chain.stream().filter(each -> !roots.contains(each)).toList();
-        if (path.isEmpty() || path.size() > LONGEST) {
+        if (path.isEmpty() || path.size() > MAX_LENGTH) {
             throw new CertificateRejected(
                     PkiProblem.UNTRUSTED,
                     "chain of " + chain.size() + " certificates is not one of this cluster");

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// itself a manager.
 final class SigningRequest {
     /// A P-256 request has about 300 bytes; the rest is room for attributes, which are ignored.
-    private static final int LONGEST = 8 * 1024;
+    private static final int MAX_LENGTH = 8 * 1024;
 
     private static final AlgorithmIdentifier P256 =
             new AlgorithmIdentifier(
@@ -35,7 +35,7 @@ final class SigningRequest {
     ///
     /// @throws BeltException.InvalidInput `pki.request-rejected`
     static PublicKey requireKey(String pem) {
-        if (pem.length() > LONGEST) {
+        if (pem.length() > MAX_LENGTH) {
             throw rejected("it has " + pem.length() + " characters", null);
         }
         try {

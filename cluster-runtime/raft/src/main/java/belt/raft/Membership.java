@@ -83,7 +83,7 @@ final class Membership {
                     RaftProblem.STATE_EXISTS,
                     "node "
                             + id
-                            + " still holds the log with which this cluster went on without it: demote it, and"
+                            + " still holds the log with which this cluster continued without it: demote it, and"
                             + " promote it once it is a worker");
         }
         evictedPeers.forgive(id);

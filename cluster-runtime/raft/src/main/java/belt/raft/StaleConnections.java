@@ -25,7 +25,7 @@ final class StaleConnections implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /// A manager that has just got a new connection may need some seconds for its first answer.
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /// A handshake that is begun anew again and again never ends: each replacement that did not help doubles the patience.
     private static final int MAX_DOUBLINGS = 4;
@@ -96,7 +96,7 @@ final class StaleConnections implements AutoCloseable {
     /// Fixed when the wait begins, and follows the slowness only so far: stale connections make elections fail too.
     private Deadline patience(int doublings) {
         return Deadline.in(
-                PATIENCE.multipliedBy(
+                TIMEOUT.multipliedBy(
                         Math.max(1 << doublings, Math.min(MAX_FACTOR, slowness.factor()))));
     }
 

@@ -17,7 +17,7 @@ final class StalledLeader implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StalledLeader.class);
 
     /// Longer than a follower needs for its first answer on a busy machine.
-    static final Duration PATIENCE = Duration.ofSeconds(15);
+    static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     /// What changes while a new leader makes progress.
     record Position(long term, long committed, long applied) {}
@@ -67,7 +67,7 @@ final class StalledLeader implements AutoCloseable {
         if (now == null || !now.equals(last)) {
             last = now;
             sinceNanos = nowNanos;
-        } else if (nowNanos - sinceNanos > slowness.stretch(PATIENCE).toNanos()) {
+        } else if (nowNanos - sinceNanos > slowness.stretch(TIMEOUT).toNanos()) {
             LOG.warn(
                     "stepping down: elected, but no progress for {} s at {}",
                     Duration.ofNanos(nowNanos - sinceNanos).toSeconds(),

@@ -36,9 +36,7 @@ class StalledLeaderIT {
                 long term = first.node().status().position().term();
 
                 boolean ended =
-                        Deadline.in(
-                                        StalledLeader.PATIENCE.multipliedBy(
-                                                Slowness.MAX_FOR_DELAYS + 2))
+                        Deadline.in(StalledLeader.TIMEOUT.multipliedBy(Slowness.MAX_FOR_DELAYS + 2))
                                 .await(
                                         Duration.ofMillis(100),
                                         () -> first.node().status().position().term() > term);

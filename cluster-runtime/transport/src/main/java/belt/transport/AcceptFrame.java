@@ -21,7 +21,7 @@ record AcceptFrame(@Nullable String code, String message) {
     static final AcceptFrame ACCEPTED = new AcceptFrame(null, "");
 
     private static final byte VERSION = 1;
-    private static final int LONGEST = 1_024;
+    private static final int MAX_LENGTH = 1_024;
 
     static AcceptFrame refused(ProblemCode code, @Nullable String message) {
         return new AcceptFrame(code.id(), message == null ? "" : message);
@@ -33,7 +33,7 @@ record AcceptFrame(@Nullable String code, String message) {
             return new byte[] {VERSION};
         }
         byte[] text = (code + "\n" + message).getBytes(StandardCharsets.UTF_8);
-        byte[] payload = new byte[1 + Math.min(text.length, LONGEST)];
+        byte[] payload = new byte[1 + Math.min(text.length, MAX_LENGTH)];
         payload[0] = VERSION;
         System.arraycopy(text, 0, payload, 1, payload.length - 1);
         return payload;
@@ -45,7 +45,7 @@ record AcceptFrame(@Nullable String code, String message) {
         }
         String text =
                 new String(
-                        Arrays.copyOfRange(payload, 1, Math.min(payload.length, LONGEST)),
+                        Arrays.copyOfRange(payload, 1, Math.min(payload.length, MAX_LENGTH)),
                         StandardCharsets.UTF_8);
         int end = text.indexOf('\n');
         return end < 0

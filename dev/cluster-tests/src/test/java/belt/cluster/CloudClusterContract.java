@@ -219,7 +219,7 @@ abstract class CloudClusterContract extends SharedCluster {
                 .succeeds();
         Operator.Result up = belt("monitor", "up", "-y", WORKER).succeeds();
         for (String joiner : joiners()) {
-            assertThat(up.err()).contains("belt machine provision " + joiner);
+            assertThat(up.err()).contains("belt repair " + joiner);
             ok("machine", "provision", joiner);
         }
         String grafana = up.out().lines().toList().getLast().split(" ")[0];

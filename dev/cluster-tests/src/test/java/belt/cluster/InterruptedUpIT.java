@@ -100,7 +100,7 @@ class InterruptedUpIT {
         up.terminate();
         Operator.Result result = up.end();
         assertThat(result.code()).as("%s: %s", when, result.err()).isEqualTo(143);
-        assertThat(result.err()).contains("interrupted; to go on: belt up " + file);
+        assertThat(result.err()).contains("interrupted; to continue: belt up " + file);
     }
 
     private void down() throws Exception {

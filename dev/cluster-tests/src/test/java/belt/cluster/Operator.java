@@ -29,8 +29,8 @@ final class Operator {
     /// This clone, whose launcher the tests use.
     static final Path CLONE = Path.of("../..").toAbsolutePath().normalize();
 
-    private static final Duration LONGEST_STALL = Duration.ofMinutes(3);
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(8);
+    private static final Duration MAX_STALL = Duration.ofMinutes(3);
+    private static final Duration MAX_WAIT = Duration.ofMinutes(8);
 
     private final Path clone;
     private final Path folder;
@@ -120,13 +120,13 @@ final class Operator {
     /// Waits for a value that passes a test. Each value that was not seen before is progress, and renews the deadline.
     static <T> void await(String what, Supplier<T> look, Predicate<T> good)
             throws InterruptedException {
-        await(what, look, good, LONGEST_STALL);
+        await(what, look, good, MAX_STALL);
     }
 
     /// The same for something that may show no progress for that long.
     static <T> void await(String what, Supplier<T> look, Predicate<T> good, Duration patience)
             throws InterruptedException {
-        Deadline limit = Deadline.in(LONGEST_WAIT.minus(LONGEST_STALL).plus(patience));
+        Deadline limit = Deadline.in(MAX_WAIT.minus(MAX_STALL).plus(patience));
         Deadline stall = Deadline.in(patience);
         var seen = new HashSet<T>();
         while (true) {

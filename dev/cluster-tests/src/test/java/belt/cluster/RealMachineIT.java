@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RealMachineIT {
     /// Nothing shows progress while an emulated machine boots and starts beltd.
-    private static final Duration PATIENCE = Duration.ofMinutes(8);
+    private static final Duration TIMEOUT = Duration.ofMinutes(8);
 
     private static final String BOX = "tar -cC /bin busybox | docker import - box";
     private static final String SERVE_NAME = "box /busybox httpd -f -h /etc";
@@ -120,7 +120,7 @@ class RealMachineIT {
                 "another boot",
                 () -> sh.run(login(BOOT)),
                 now -> now.code() == 0 && !now.out().contains(boot),
-                PATIENCE);
+                TIMEOUT);
         isAsBefore();
         assertThat(server("journalctl -b -1 -u beltd -o cat"))
                 .contains("Stopped beltd")
@@ -193,7 +193,7 @@ class RealMachineIT {
                 expected + " from " + script,
                 () -> sh.run(script),
                 result -> result.out().strip().equals(expected),
-                PATIENCE);
+                TIMEOUT);
     }
 
     private String server(String script) {

@@ -118,7 +118,7 @@ class SelfJoinIT {
             "docker", "--host", "w2", "version", "--format", "{{.Server.Platform.Name}}"
         };
         assertThat(ok(version)).startsWith("belt ");
-        assertThat(operator.belt("env", "w2").err()).contains("belt machine provision w2");
+        assertThat(operator.belt("env", "w2").err()).contains("belt repair w2");
         ok("machine", "provision", "w2");
         assertThat(operator.belt("env", "w2").err()).doesNotContain("provision");
         assertThat(ok(version)).startsWith("belt ");

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /// Holds every local machine that starts from now on to a share of one processor, by its control group.
 final class Throttle implements AutoCloseable {
-    private static final Duration LOOK = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final int PERIOD_MICROS = 100_000;
 
     private final CgroupLayout.Hierarchy cpu =
@@ -41,7 +41,7 @@ final class Throttle implements AutoCloseable {
         try {
             do {
                 limit(quota);
-            } while (Deadline.in(LOOK).pause(LOOK));
+            } while (Deadline.in(POLL_INTERVAL).pause(POLL_INTERVAL));
         } catch (InterruptedException _) {
             limit(Integer.toString(PERIOD_MICROS));
         }

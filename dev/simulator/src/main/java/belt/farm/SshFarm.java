@@ -83,7 +83,7 @@ final class SshFarm {
         var nodes = new PreparedNodes(folder, beltd, Integer.parseInt(args[2]));
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(nodes::endManagers));
         new SshFarm(Integer.parseInt(args[1]), nodes).run(Integer.parseInt(args[3]));
-        System.exit(0); // the library's threads go on
+        System.exit(0); // the library's threads continue
     }
 
     static String address(int number) {

@@ -144,7 +144,7 @@ final class FaultyManager {
         }
     }
 
-    /// Stops the process, or lets it go on.
+    /// Stops the process, or lets it continue.
     synchronized void stop(boolean stopped)
             throws IOException, InterruptedException, SimulationFailed {
         Process it = running().orElse(null);

@@ -10,10 +10,10 @@ import java.util.SplittableRandom;
 ///
 /// @param events by their begin
 record Schedule(List<Event> events) {
-    private static final int SHORTEST_MILLIS = 200;
-    private static final int LONGEST_MILLIS = 3_000;
-    private static final int LONGEST_PAUSE_MILLIS = 2_500;
-    private static final int LONGEST_JUMP_SECONDS = 24 * 60 * 60;
+    private static final int MIN_MILLIS = 200;
+    private static final int MAX_MILLIS = 3_000;
+    private static final int MAX_PAUSE_MILLIS = 2_500;
+    private static final int MAX_JUMP_SECONDS = 24 * 60 * 60;
 
     /// One of so many times all managers are killed at once.
     private static final int ALL = 8;
@@ -38,8 +38,8 @@ record Schedule(List<Event> events) {
         long[] busyUntil = new long[managers]; // a process can be killed or stopped, not both
         long[] movedUntil = new long[managers];
         long end = time.toMillis();
-        for (long at = pause(random); at < end - SHORTEST_MILLIS; at += pause(random)) {
-            long over = Math.min(end, at + random.nextInt(SHORTEST_MILLIS, LONGEST_MILLIS));
+        for (long at = pause(random); at < end - MIN_MILLIS; at += pause(random)) {
+            long over = Math.min(end, at + random.nextInt(MIN_MILLIS, MAX_MILLIS));
             var begin = Duration.ofMillis(at);
             var last = Duration.ofMillis(over);
             if (random.nextInt(ALL) == 0) {
@@ -81,11 +81,11 @@ record Schedule(List<Event> events) {
 
     /// From a second to a day, either way.
     private static int jump(SplittableRandom random) {
-        int seconds = (int) Math.pow(LONGEST_JUMP_SECONDS, random.nextDouble());
+        int seconds = (int) Math.pow(MAX_JUMP_SECONDS, random.nextDouble());
         return random.nextBoolean() ? seconds : -seconds;
     }
 
     private static int pause(SplittableRandom random) {
-        return random.nextInt(LONGEST_PAUSE_MILLIS);
+        return random.nextInt(MAX_PAUSE_MILLIS);
     }
 }

@@ -16,10 +16,10 @@ import java.util.concurrent.TimeUnit;
 /// Looks for slots with two running tasks. A task that the cluster has given up, because its node was lost for too long,
 /// may run beside its successor; two that are both to run may not.
 final class SlotWatch implements Runnable {
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /// A manager that has just lost its leadership may still answer from an old state.
-    private static final int LOOKS = 10;
+    private static final int POLLS = 10;
 
     private final ProcessService service;
     private final List<UnixHttp> managers;
@@ -36,7 +36,7 @@ final class SlotWatch implements Runnable {
     @Override
     public void run() {
         try {
-            while (!end.await(LOOK.toMillis(), TimeUnit.MILLISECONDS)) {
+            while (!end.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                 service.running().forEach(this::look);
             }
         } catch (InterruptedException _) {
@@ -55,7 +55,7 @@ final class SlotWatch implements Runnable {
                 wanted.retainAll(service.wanted(manager));
                 if (wanted.size() < 2) {
                     doubled.remove(slot);
-                } else if (doubled.merge(slot, 1, Integer::sum) == LOOKS) {
+                } else if (doubled.merge(slot, 1, Integer::sum) == POLLS) {
                     wrong.add("slot " + slot + " has two running tasks: " + wanted);
                 }
                 return;
@@ -69,7 +69,7 @@ final class SlotWatch implements Runnable {
     ///
     /// @return what is wrong, one line each
     Set<String> settle(Duration limit) throws InterruptedException {
-        if (!Deadline.in(limit).await(LOOK, this::isWhole)) {
+        if (!Deadline.in(limit).await(POLL_INTERVAL, this::isWhole)) {
             wrong.add(
                     "of %d slots, these have tasks %d s after the last fault: %s"
                             .formatted(service.slots(), limit.toSeconds(), service.running()));

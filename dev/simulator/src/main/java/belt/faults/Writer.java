@@ -55,7 +55,7 @@ final class Writer implements Runnable {
         }
     }
 
-    /// Lets it go on after its first change. Until then it leaves the processors to managers that are starting.
+    /// Lets it continue after its first change. Until then it leaves the processors to managers that are starting.
     void begin() {
         begun.countDown();
     }

@@ -51,7 +51,7 @@ final class SimulatorIT {
         assertThat(folder).isEmptyDirectory();
     }
 
-    /// The build goes on without a cache if its training fails.
+    /// The build continues without a cache if its training fails.
     @Test
     void theBundleHasItsAotCache() throws IOException {
         assertThat(beltd().resolveSibling("../lib/beltd.aot")).isNotEmptyFile();

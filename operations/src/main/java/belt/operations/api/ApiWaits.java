@@ -17,7 +17,7 @@ final class ApiWaits {
     static final Duration STANDSTILL = Duration.ofMinutes(1);
 
     /// A shorter `--timeout` is meant for the cluster's work, not for one answer.
-    private static final Duration SHORTEST = Duration.ofSeconds(10);
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration BETWEEN_MESSAGES = Duration.ofSeconds(30);
 
@@ -36,7 +36,7 @@ final class ApiWaits {
     }
 
     private boolean goesOn(String node, boolean needed, Duration silence) {
-        if (silence.compareTo(SHORTEST) < 0) {
+        if (silence.compareTo(MIN_TIMEOUT) < 0) {
             return true;
         }
         // an interrupted command still has to put things back

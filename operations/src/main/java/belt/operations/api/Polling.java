@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// Asks a cluster again and again until something holds, for as long as `--timeout` allows. Managers that elect a leader or
 /// restart are waited for, and slow ones are asked less often, so that they have time for the work itself.
 public final class Polling {
-    private static final Duration SHORTEST = Duration.ofMillis(200);
-    private static final Duration LONGEST = Duration.ofSeconds(5);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(200);
+    private static final Duration MAX_INTERVAL = Duration.ofSeconds(5);
 
     private final Invocation invocation;
     private String trouble = "";
@@ -26,7 +26,7 @@ public final class Polling {
     public boolean until(Deadline.Condition condition) throws InterruptedException {
         Deadline deadline = Deadline.in(invocation.limits().timeout());
         Deadline dead = Deadline.in(ApiWaits.STANDSTILL);
-        Deadline quiet = Deadline.in(LONGEST);
+        Deadline quiet = Deadline.in(MAX_INTERVAL);
         long took;
         do {
             invocation.interrupts().check();
@@ -36,7 +36,7 @@ public final class Polling {
                     return true;
                 }
                 trouble = "";
-                quiet = Deadline.in(LONGEST);
+                quiet = Deadline.in(MAX_INTERVAL);
                 dead = Deadline.in(ApiWaits.STANDSTILL);
             } catch (BeltException.Unreachable e) {
                 trouble = String.valueOf(e.getMessage());
@@ -53,7 +53,8 @@ public final class Polling {
             }
             took = System.nanoTime() - begun;
         } while (deadline.pause(
-                Duration.ofNanos(Math.clamp(2 * took, SHORTEST.toNanos(), LONGEST.toNanos()))));
+                Duration.ofNanos(
+                        Math.clamp(2 * took, MIN_INTERVAL.toNanos(), MAX_INTERVAL.toNanos()))));
         return false;
     }
 
@@ -63,7 +64,7 @@ public final class Polling {
     /// @param code of the failure after the timeout
     public void require(String what, ProblemCode code, Deadline.Condition condition)
             throws InterruptedException {
-        Deadline quiet = Deadline.in(LONGEST.multipliedBy(2));
+        Deadline quiet = Deadline.in(MAX_INTERVAL.multipliedBy(2));
         var said = new AtomicBoolean();
         boolean held =
                 until(() -> {

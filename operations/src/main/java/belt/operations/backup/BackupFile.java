@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class BackupFile {
     private static final int FORMAT = 1;
     private static final String FIRST = "belt-backup ";
-    private static final int LONGEST_HEAD = 4096;
+    private static final int MAX_HEAD = 4096;
 
     /// What can be read without the passphrase.
     ///
@@ -119,7 +119,7 @@ public final class BackupFile {
                     .withRemedy("name a file that belt cluster backup wrote");
         }
         String start =
-                new String(all, 0, Math.min(all.length, LONGEST_HEAD), StandardCharsets.ISO_8859_1);
+                new String(all, 0, Math.min(all.length, MAX_HEAD), StandardCharsets.ISO_8859_1);
         int end = start.indexOf("\n\n");
         if (!start.startsWith(FIRST) || end < 0) {
             throw unreadable(file, "it is no backup of belt's");

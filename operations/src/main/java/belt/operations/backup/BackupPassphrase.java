@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 /// The passphrase of a backup: from where `BELT_BACKUP_PASSPHRASE` says, else typed on the terminal.
 final class BackupPassphrase {
     private static final String VARIABLE = "BELT_BACKUP_PASSPHRASE";
-    private static final int SHORTEST = 8;
+    private static final int MIN_LENGTH = 8;
 
     private final Invocation invocation;
 
@@ -22,7 +22,7 @@ final class BackupPassphrase {
     Secret choose() throws InterruptedException {
         Secret chosen =
                 find(
-                        "Passphrase for the backup, at least " + SHORTEST + " characters:",
+                        "Passphrase for the backup, at least " + MIN_LENGTH + " characters:",
                         BackupPassphrase::longEnough);
         if (invocation.environment().variable(VARIABLE).isEmpty()) {
             find("The same passphrase again:", chosen::equals);
@@ -56,7 +56,7 @@ final class BackupPassphrase {
                         : refused(named + "too short")
                                 .withRemedy(
                                         "name a passphrase of at least "
-                                                + SHORTEST
+                                                + MIN_LENGTH
                                                 + " characters");
             }
             return given;
@@ -77,7 +77,7 @@ final class BackupPassphrase {
     }
 
     private static boolean longEnough(Secret passphrase) {
-        return passphrase.reveal().length() >= SHORTEST;
+        return passphrase.reveal().length() >= MIN_LENGTH;
     }
 
     private static BeltException refused(String why) {

@@ -34,9 +34,9 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
     private static final int READS = 100;
     private static final int WRITES = 50;
     private static final int TASKS_A_NODE = 10;
-    private static final int MOST_TASKS = 200;
+    private static final int MAX_TASKS = 200;
     private static final int PEERS = 20;
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /// Begins like the records of operations, which the history leaves out, and is none.
     private static final String LABEL = "belt.op.bench";
@@ -135,7 +135,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
     }
 
     private Measure placement(List<NodeSummary> nodes) throws InterruptedException {
-        long count = Math.min(MOST_TASKS, (long) TASKS_A_NODE * nodes.size());
+        long count = Math.min(MAX_TASKS, (long) TASKS_A_NODE * nodes.size());
         progress.state("start", count + " idle processes");
         String name = "belt-bench-" + RandomId.next().substring(0, 6);
         var draft =
@@ -159,7 +159,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
             boolean started =
                     Deadline.in(clusterContext.invocation().limits().timeout())
                             .await(
-                                    LOOK,
+                                    POLL_INTERVAL,
                                     () -> {
                                         clusterContext.invocation().interrupts().check();
                                         return running(client, name) >= count;
@@ -250,7 +250,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
         long begun = System.nanoTime();
         boolean accepted =
                 Deadline.in(clusterContext.invocation().limits().timeout())
-                        .await(LOOK, this::isAccepted);
+                        .await(POLL_INTERVAL, this::isAccepted);
         if (!accepted) {
             throw new BeltException.OperationFailed(
                             BenchProblem.TOO_SLOW, "no change was accepted after the fail-over")

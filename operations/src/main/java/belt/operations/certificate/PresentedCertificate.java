@@ -51,7 +51,7 @@ final class PresentedCertificate {
         return certificate;
     }
 
-    /// Notes the certificate and lets the handshake go on: the certificate itself is the question here.
+    /// Notes the certificate and lets the handshake continue: the certificate itself is the question here.
     private static final class Recorder extends X509ExtendedTrustManager {
         private final AtomicReference<@Nullable X509Certificate> seen;
 

@@ -19,9 +19,9 @@ public record PoolRequest(List<Cidr> ranges, OptionalInt maskLength) {
 
     public static final String MASK_KEY = KEY + "-mask-length";
 
-    private static final int USUAL_MASK = 24;
-    private static final int SHORTEST_MASK = 9;
-    private static final int LONGEST_MASK = 29;
+    private static final int DEFAULT_MASK = 24;
+    private static final int MIN_MASK = 9;
+    private static final int MAX_MASK = 29;
 
     private static final List<Cidr> RESERVED =
             Stream.of("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/4")
@@ -31,7 +31,7 @@ public record PoolRequest(List<Cidr> ranges, OptionalInt maskLength) {
     /// @throws IllegalArgumentException if ranges overlap, or one is reserved or smaller than a network
     public PoolRequest {
         ranges = List.copyOf(ranges);
-        int mask = maskLength.orElse(USUAL_MASK);
+        int mask = maskLength.orElse(DEFAULT_MASK);
         var seen = new ArrayList<Cidr>();
         for (Cidr range : ranges) {
             if (RESERVED.stream().anyMatch(range::overlaps)) {
@@ -64,20 +64,15 @@ public record PoolRequest(List<Cidr> ranges, OptionalInt maskLength) {
     /// @throws IllegalArgumentException if no network can have it
     public static int mask(String text) {
         int mask = text.matches("\\d{1,2}") ? Integer.parseInt(text) : 0;
-        if (mask < SHORTEST_MASK || mask > LONGEST_MASK) {
+        if (mask < MIN_MASK || mask > MAX_MASK) {
             throw new IllegalArgumentException(
-                    "'"
-                            + text
-                            + "' is no mask length from "
-                            + SHORTEST_MASK
-                            + " to "
-                            + LONGEST_MASK);
+                    "'" + text + "' is no mask length from " + MIN_MASK + " to " + MAX_MASK);
         }
         return mask;
     }
 
     public int mask() {
-        return maskLength.orElse(USUAL_MASK);
+        return maskLength.orElse(DEFAULT_MASK);
     }
 
     /// `10.200.0.0/16, mask length 26`: what is asked for.

@@ -12,7 +12,7 @@ import java.time.Duration;
 /// @param interrupts Ctrl-C
 record ShownWaiting(Progress progress, StopRequest interrupts) implements Waiting {
     private static final Duration WORTH_SAYING = Duration.ofSeconds(6);
-    private static final Duration LOOK = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     @Override
     public void pause(Duration time, String why) throws InterruptedException {
@@ -23,7 +23,7 @@ record ShownWaiting(Progress progress, StopRequest interrupts) implements Waitin
         while (!deadline.passed()) {
             interrupts.check();
             Duration left = deadline.left();
-            Duration step = left.compareTo(LOOK) < 0 ? left : LOOK;
+            Duration step = left.compareTo(POLL_INTERVAL) < 0 ? left : POLL_INTERVAL;
             Deadline.in(step).await(step, () -> false);
         }
     }

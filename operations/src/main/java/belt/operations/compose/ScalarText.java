@@ -12,7 +12,7 @@ final class ScalarText {
             Pattern.compile("[-+]?(0[bB][01]+|0[xX][0-9a-fA-F]+|0[oO]?[0-7]+|0|[1-9][0-9]*)");
     private static final Pattern FRACTION =
             Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
-    private static final BigInteger LARGEST = BigInteger.ONE.shiftLeft(64);
+    private static final BigInteger MAX_NUMBER = BigInteger.ONE.shiftLeft(64);
 
     /// A fraction with more digits before its point is written with an exponent.
     private static final int MAX_DIGITS = 6;
@@ -30,7 +30,7 @@ final class ScalarText {
         }
         if (WHOLE.matcher(number).matches()) {
             BigInteger value = whole(number);
-            if (value.abs().compareTo(LARGEST) < 0) {
+            if (value.abs().compareTo(MAX_NUMBER) < 0) {
                 return value.toString();
             }
         }

@@ -38,7 +38,7 @@ public final class Creation implements StageLog {
     /// Begins it.
     ///
     /// @param request what is wanted
-    /// @param details what else must be known to go on: provider, account, options, the {@link Finish}
+    /// @param details what else must be known to continue: provider, account, options, the {@link Finish}
     public static Creation begin(
             String operation,
             Ledger ledger,

@@ -5,7 +5,7 @@ import belt.core.ProblemCode;
 /// What can go wrong while machines are made.
 public enum CreationProblem implements ProblemCode {
     NOT_ACTIVE("create.not-active-yet", "Run belt resume, with --timeout if it needs longer"),
-    NOT_MADE("create.not-made", "Run belt resume to go on, or belt rollback to undo"),
+    NOT_MADE("create.not-made", "Run belt resume to continue, or belt rollback to undo"),
     PROVIDER_GAVE_UP(
             "create.provider-gave-up", "Run belt rollback, and try another size or region"),
     NOTHING_OPEN("create.nothing-open", "Look at what there is with belt ls"),

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 /// @param environment the operator's surroundings
 /// @param timeout how long it may take, a person who types included
 record SecretCommand(Environment environment, Duration timeout) {
-    static final Duration USUAL = Duration.ofMinutes(2);
+    static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
 
     /// What it printed and how it ended.
     record Answer(int exit, String text) {

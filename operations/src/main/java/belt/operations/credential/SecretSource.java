@@ -78,7 +78,7 @@ public sealed interface SecretSource {
     /// @param whose whose secret it is, for messages: `account work: access-token`
     /// @throws BeltException.MissingCredentials if there is none, or others may read the file that it is in
     default Secret fetch(Environment environment, String whose) throws InterruptedException {
-        var command = new SecretCommand(environment, SecretCommand.USUAL);
+        var command = new SecretCommand(environment, SecretCommand.DEFAULT_TIMEOUT);
         return switch (this) {
             case Variable(var name) ->
                     Secret.of(

@@ -47,7 +47,7 @@ record SystemKeyring(Environment environment) {
         var words = new java.util.ArrayList<String>(List.of(program.toString()));
         words.addAll(tool.words());
         String what = whose + ": " + tool.program();
-        var answer = new SecretCommand(environment, SecretCommand.USUAL).ask(words, what);
+        var answer = new SecretCommand(environment, SecretCommand.DEFAULT_TIMEOUT).ask(words, what);
         if (answer.exit() != 0 || answer.line().isEmpty()) {
             throw SecretCommand.none(whose + ": the keyring gives no entry " + name + " of belt's")
                     .withDetail(tool.program() + " ended with exit code " + answer.exit())

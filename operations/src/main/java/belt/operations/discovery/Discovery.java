@@ -54,7 +54,7 @@ public sealed interface Discovery {
     /// @param path in place of {@link #USUAL_PATH}; empty for that
     /// @param tls for its servers; null for connections in the clear
     record StoreOptions(String path, @Nullable SSLContext tls) {
-        public static final StoreOptions USUAL = new StoreOptions("", null);
+        public static final StoreOptions DEFAULT = new StoreOptions("", null);
     }
 
     /// Reads a discovery such as `nodes://10.0.0.[1:3]:2376` or `consul://10.0.0.9:8500/swarm`.

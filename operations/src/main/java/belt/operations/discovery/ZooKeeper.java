@@ -17,7 +17,7 @@ import java.util.Optional;
 /// Reads the children of a node from ZooKeeper: the few requests of its protocol that this takes (`zookeeper.jute`).
 final class ZooKeeper implements AutoCloseable {
     private static final int LIMIT_MILLIS = Math.toIntExact(Duration.ofSeconds(5).toMillis());
-    private static final int LONGEST_ANSWER = 16 << 20;
+    private static final int MAX_ANSWER = 16 << 20;
 
     private static final int GET_DATA = 4;
     private static final int GET_CHILDREN = 8;
@@ -101,7 +101,7 @@ final class ZooKeeper implements AutoCloseable {
 
     private ByteBuffer receive() throws IOException {
         int length = in.readInt();
-        if (length < 0 || length > LONGEST_ANSWER) {
+        if (length < 0 || length > MAX_ANSWER) {
             throw new IOException("is no ZooKeeper");
         }
         return ByteBuffer.wrap(in.readNBytes(length));

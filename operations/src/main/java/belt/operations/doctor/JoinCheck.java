@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// A short look at the paths between nodes that have just joined and some others. It probes a few nodes whatever the
 /// cluster's size, never fails, and gives up after some seconds.
 public final class JoinCheck {
-    private static final Duration PATIENCE = Duration.ofSeconds(4);
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
     /// Once probes were lost: nodes that have just started may be too busy for the short window.
     private static final Duration CONFIRMING = Duration.ofSeconds(10);
@@ -86,7 +86,7 @@ public final class JoinCheck {
 
     /// Waits for the end, and warns of the first thing that keeps containers on these nodes apart.
     public void report() throws InterruptedException {
-        Duration left = PATIENCE.minus(Duration.between(begun, now()));
+        Duration left = TIMEOUT.minus(Duration.between(begun, now()));
         if (left.isPositive()) {
             thread.join(left);
         }

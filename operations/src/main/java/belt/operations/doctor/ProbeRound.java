@@ -11,7 +11,7 @@ import java.util.Map;
 /// @param lags by the nodes' names: how much longer than the window the answer took, and so how late it began at worst
 record ProbeRound(Duration window, Map<String, Duration> lags) {
     /// The most that nodes accept.
-    static final Duration LONGEST = Duration.ofSeconds(20);
+    static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /// The nodes that may have shared less than a third of the window with others, so that their silence proves nothing.
     List<Finding> doubts() {
@@ -36,6 +36,6 @@ record ProbeRound(Duration window, Map<String, Duration> lags) {
             return window;
         }
         long wanted = Collections.max(lags.values()).multipliedBy(2).toSeconds() + 1;
-        return Duration.ofSeconds(Math.min(wanted, LONGEST.toSeconds()));
+        return Duration.ofSeconds(Math.min(wanted, TIMEOUT.toSeconds()));
     }
 }

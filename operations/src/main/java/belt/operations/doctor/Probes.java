@@ -237,7 +237,7 @@ final class Probes {
 
     /// Watches a second longer, since the probes are being set up at its beginning.
     private Request<String> drops(Known node, Duration window) {
-        Duration time = window.equals(ProbeRound.LONGEST) ? window : window.plusSeconds(1);
+        Duration time = window.equals(ProbeRound.TIMEOUT) ? window : window.plusSeconds(1);
         int port = node.facts().port();
         return new Request<>(
                 node,

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// Asks the nodes on a packet's way to a service.
 public final class WayFinder {
     /// Of more tasks only some are followed.
-    private static final int MOST_TASKS = 8;
+    private static final int MAX_TASKS = 8;
 
     private final ClusterContext clusterContext;
     private final Apis apis;
@@ -128,7 +128,7 @@ public final class WayFinder {
             throws InterruptedException {
         var some = new LinkedHashMap<String, Place>();
         tasks.entrySet().stream()
-                .limit(MOST_TASKS)
+                .limit(MAX_TASKS)
                 .forEach(each -> some.put(each.getKey(), each.getValue()));
         List<String> names =
                 Stream.concat(Stream.of(question.from()), some.values().stream().map(Place::node))

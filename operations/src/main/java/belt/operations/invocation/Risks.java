@@ -20,11 +20,11 @@ public final class Risks {
         }
     }
 
-    /// Asks whether to go on in spite of what will be lost.
+    /// Asks whether to continue in spite of what will be lost.
     ///
     /// @param loss what, as a statement
     public static void accept(Invocation invocation, String loss, Risk risk) {
-        confirm(invocation, invocation.planning() ? loss : loss + "; go on?", risk);
+        confirm(invocation, invocation.planning() ? loss : loss + "; continue?", risk);
     }
 
     /// Asks about a change so large that a name has to be typed; a plan names it.

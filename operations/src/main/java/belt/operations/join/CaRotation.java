@@ -25,7 +25,7 @@ public record CaRotation(Invocation invocation, Apis apis) {
 
     /// @param progress shows how far each node is
     /// @return the new root certificate in PEM
-    /// @throws BeltException.StillRunning after the invocation's timeout: the cluster goes on
+    /// @throws BeltException.StillRunning after the invocation's timeout: the cluster continues
     public String await(Progress progress) throws InterruptedException {
         progress.expect(apis.manager().client().nodes().size());
         var done = new HashSet<String>();
@@ -84,7 +84,7 @@ public record CaRotation(Invocation invocation, Apis apis) {
                                         ? "the rotation of the CA has not ended"
                                         : "the rotation of the CA waits for " + names)
                         .withDetail(
-                                "the cluster goes on with it; both CAs are valid until then. A node that"
+                                "the cluster continues it; both CAs are valid until then. A node that"
                                         + " is lost for good is removed with belt node rm");
         return behind.stream()
                 .filter(node -> node.state().equals("down"))

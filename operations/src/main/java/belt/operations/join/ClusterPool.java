@@ -37,7 +37,7 @@ public record ClusterPool(ClusterContext clusterContext) {
     private static final int MAX_ASKED = 32;
 
     /// No VPC is larger.
-    private static final String LARGEST_VPC = "/16";
+    private static final String MAX_VPC = "/16";
 
     /// The pool for a cluster that begins on a machine.
     ///
@@ -113,7 +113,7 @@ public record ClusterPool(ClusterContext clusterContext) {
                         ? List.of(
                                 new Site(
                                         network.site(),
-                                        List.of(network.clusterAddress() + LARGEST_VPC),
+                                        List.of(network.clusterAddress() + MAX_VPC),
                                         false))
                         : sites);
     }

@@ -35,7 +35,7 @@ public final class JoinFinish implements Finish, AutoCloseable {
     public static final String WORD = "join";
 
     private static final String ROLE = "join.role";
-    private static final Duration LOOK = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     private final ClusterContext clusterContext;
     private final Progress progress;
@@ -145,7 +145,7 @@ public final class JoinFinish implements Finish, AutoCloseable {
             clusterContext
                     .around(progress)
                     .waiting()
-                    .pause(LOOK, left.size() + " machines to join");
+                    .pause(POLL_INTERVAL, left.size() + " machines to join");
         }
         return outcomes;
     }

@@ -22,7 +22,7 @@ import belt.provider.MachineProvider;
 import belt.provider.MachineSpec;
 import belt.provider.ProviderType;
 import belt.provider.Site;
-import belt.provision.BundleShelf;
+import belt.provision.BundleCache;
 import belt.provision.JoinScript;
 import belt.provision.SysctlProfile;
 import belt.provision.ssh.SshClient;
@@ -175,7 +175,7 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
         try (var invocation = ssh.connect(ClusterSsh.target(machine))) {
             invocation.requireRoot();
             for (NodeBundle bundle : bundles) {
-                BundleShelf.put(invocation, bundle);
+                BundleCache.put(invocation, bundle);
             }
             return true;
         }

@@ -193,7 +193,7 @@ public final class Joiner {
                 .withRemedy("belt swarm leave " + (node.manager() ? "-f " : "") + machine.name());
     }
 
-    /// Docker's text for a join that needs more than 20 s, and goes on.
+    /// Docker's text for a join that needs more than 20 s, and continues.
     private static final String GOES_ON = "The attempt to join the swarm will continue";
 
     private static String join(

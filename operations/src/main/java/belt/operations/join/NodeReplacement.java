@@ -66,7 +66,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     }
 
     /// Refuses a machine that serves the cluster already: it would be one node fewer. One that an interrupted replacement
-    /// has let in may go on.
+    /// has let in may continue.
     ///
     /// @throws BeltException.Conflict if it does
     public static void requireFree(ClusterContext clusterContext, NodeSummary old, Machine next)
@@ -102,7 +102,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
                 throw new BeltException.InvalidInput(
                                 OperateProblem.NOT_READY,
                                 next.name() + " is a bare machine, without beltd")
-                        .withRemedy("belt machine provision " + next.name());
+                        .withRemedy("belt repair " + next.name());
             }
         }
     }

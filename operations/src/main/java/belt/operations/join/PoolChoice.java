@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// @param known what the first manager's beltd avoids by itself: its routes, addresses and name servers
 /// @param others what only belt knows of
 public record PoolChoice(List<UsedRange> known, List<UsedRange> others) {
-    private static final Cidr USUAL = Cidr.parse("10.0.0.0/8");
+    private static final Cidr DEFAULT_POOL = Cidr.parse("10.0.0.0/8");
 
     /// People and clouds number from below, and later sites should fit too. The engine begins at 172.17.0.0; the last
     /// range is reserved for tests of networks.
@@ -65,7 +65,7 @@ public record PoolChoice(List<UsedRange> known, List<UsedRange> others) {
                                 new BeltException.Conflict(
                                                 SwarmProblem.POOL_IN_USE,
                                                 "no usual address pool is free: "
-                                                        + USUAL
+                                                        + DEFAULT_POOL
                                                         + " overlaps "
                                                         + obstacle.get())
                                         .withRemedy(remedy.apply("RANGE")));
@@ -75,14 +75,15 @@ public record PoolChoice(List<UsedRange> known, List<UsedRange> others) {
     /// Why beltd's own pool will not do: it has a range that beltd does not know of, or no room beside those that it knows.
     public Optional<UsedRange> obstacle() {
         List<Cidr> avoided = known.stream().map(UsedRange::range).toList();
-        boolean room = FreeRanges.first(List.of(USUAL), SIZES.getFirst(), avoided).isPresent();
+        boolean room =
+                FreeRanges.first(List.of(DEFAULT_POOL), SIZES.getFirst(), avoided).isPresent();
         return (room
                         ? others.stream()
                                 .filter(each ->
                                         avoided.stream()
                                                 .noneMatch(range -> range.contains(each.range())))
                         : all())
-                .filter(each -> each.range().overlaps(USUAL))
+                .filter(each -> each.range().overlaps(DEFAULT_POOL))
                 .findFirst();
     }
 

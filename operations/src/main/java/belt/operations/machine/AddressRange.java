@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /// Address ranges in words: `203.0.113.7/32`.
 public final class AddressRange {
-    private static final int LONGEST = 64;
+    private static final int MAX_LENGTH = 64;
 
     /// How many bits of an IPv6 address name its network.
     private static final int NETWORK = 64;
@@ -22,7 +22,7 @@ public final class AddressRange {
     /// A reported address as a range. For an IPv6 address the network: hosts change theirs daily in it, just as hosts
     /// behind one IPv4 address share that.
     static Optional<String> told(String text) {
-        if (text.length() > LONGEST || !text.matches(LITERAL)) {
+        if (text.length() > MAX_LENGTH || !text.matches(LITERAL)) {
             return Optional.empty();
         }
         try {

@@ -113,7 +113,7 @@ public record AfterCreation(
                                     + ends.size()
                                     + " machines are "
                                     + (finish.goal().isMade() ? "there" : "ready")
-                                    + ": belt resume goes on with the others, belt rollback removes all,"
+                                    + ": belt resume continues with the others, belt rollback removes all,"
                                     + " belt resume --plan "
                                     + creation.operation()
                                     + " says how far each is");

@@ -179,7 +179,7 @@ public final class CreationOperations {
         for (Creation creation : open()) {
             boolean same = creation.request().names().stream().anyMatch(names::contains);
             if (same && !creation.items().isEmpty() || same && !creation.planned()) {
-                progress.note("going on with the create " + creation.operation() + " first");
+                progress.note("continuing the create " + creation.operation() + " first");
                 Made made = resume(creation);
                 OutcomeSummary.require(made.outcomes(), "were not made");
                 if (BareFinish.WORD.equals(creation.beginning().get(Finish.KEY))) {

@@ -16,7 +16,7 @@ import java.util.Map;
 /// with tags; elsewhere nobody else sees it.
 public final class CreatorLabel {
     private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
-    private static final int LONGEST = 60;
+    private static final int MAX_LENGTH = 60;
 
     private CreatorLabel() {}
 
@@ -41,7 +41,7 @@ public final class CreatorLabel {
                         .orElseGet(() -> System.getProperty("user.name", "somebody"));
         String host = host();
         String name = host.isEmpty() ? user : user + "@" + host;
-        return name.length() > LONGEST ? name.substring(0, LONGEST) : name;
+        return name.length() > MAX_LENGTH ? name.substring(0, MAX_LENGTH) : name;
     }
 
     private static String host() {

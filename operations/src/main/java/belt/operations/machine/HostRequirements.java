@@ -94,11 +94,7 @@ public record HostRequirements(
         } catch (BeltException e) {
             invocation
                     .out()
-                    .warn(
-                            "going on without "
-                                    + String.join(", ", optional)
-                                    + ": "
-                                    + e.getMessage());
+                    .warn("continuingout " + String.join(", ", optional) + ": " + e.getMessage());
         }
     }
 

@@ -48,12 +48,12 @@ public final class OperatorAddress {
     private static final String SERVICE = "BELT_ADDRESS_URL";
 
     /// Run by AWS, answers with the address and a line feed over IPv4.
-    private static final String USUAL_SERVICE = "https://checkip.amazonaws.com";
+    private static final String DEFAULT_SERVICE = "https://checkip.amazonaws.com";
 
     private static final List<String> EVERYBODY = List.of("0.0.0.0/0", "::/0");
     private static final int ASKED = 3;
     private static final int TIMEOUT_MS = 3_000;
-    private static final int LONGEST = 64;
+    private static final int MAX_LENGTH = 64;
     private static final Duration SSH_TIMEOUT = Duration.ofSeconds(5);
 
     /// The result.
@@ -271,7 +271,7 @@ public final class OperatorAddress {
 
     /// Never through a proxy: its address would be the answer, and SSH does not go through it.
     private Seen seenByService(@Nullable String chosen) {
-        String service = chosen == null ? USUAL_SERVICE : chosen;
+        String service = chosen == null ? DEFAULT_SERVICE : chosen;
         if (service.isEmpty() || service.equals("none")) {
             return new Seen(List.of(), SERVICE + " says to ask nobody");
         }
@@ -281,7 +281,7 @@ public final class OperatorAddress {
             connection.setConnectTimeout(TIMEOUT_MS);
             connection.setReadTimeout(TIMEOUT_MS);
             try (var in = connection.getInputStream()) {
-                String text = new String(in.readNBytes(LONGEST), StandardCharsets.UTF_8).strip();
+                String text = new String(in.readNBytes(MAX_LENGTH), StandardCharsets.UTF_8).strip();
                 return AddressRange.told(text)
                         .map(range -> new Seen(List.of(range), "as " + service + " sees you"))
                         .orElseGet(() -> new Seen(List.of(), service + " answered no address"));

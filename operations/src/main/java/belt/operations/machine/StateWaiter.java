@@ -24,7 +24,7 @@ import java.util.Map;
 /// @param progress where the waiting is shown
 record StateWaiter(ClusterContext clusterContext, Progress progress) {
     private static final Duration FIRST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofSeconds(5);
+    private static final Duration MAX_INTERVAL = Duration.ofSeconds(5);
 
     /// @param wanted the state to wait for
     /// @param asked the outcomes of the requests
@@ -104,7 +104,7 @@ record StateWaiter(ClusterContext clusterContext, Progress progress) {
                                 + MachineOperations.word(wanted)
                                 + " after "
                                 + Durations.text(clusterContext.invocation().limits().timeout()));
-        late.withDetail("the provider took the request and goes on with it");
+        late.withDetail("the provider took the request and continues it");
         return wanted == MachineState.STOPPED
                 ? late.withRemedy("belt machine kill " + node)
                 : late.withRemedy("belt machine status " + node);
@@ -112,7 +112,7 @@ record StateWaiter(ClusterContext clusterContext, Progress progress) {
 
     private static Duration longer(Duration pause) {
         Duration twice = pause.multipliedBy(2);
-        return twice.compareTo(LONGEST) < 0 ? twice : LONGEST;
+        return twice.compareTo(MAX_INTERVAL) < 0 ? twice : MAX_INTERVAL;
     }
 
     private Instant now() {

@@ -95,7 +95,7 @@ public final class MachineImport {
             importReport.left(
                     "certificate authority",
                     "certs/ca-key.pem",
-                    "each cluster has its own; the engines go on trusting this one until they are provisioned");
+                    "each cluster has its own; the engines continue trusting this one until they are provisioned");
         }
     }
 

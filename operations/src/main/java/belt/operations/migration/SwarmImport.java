@@ -24,7 +24,7 @@ public final class SwarmImport {
     private static final String MACHINE = "machine";
 
     /// The names of hosts that are known by their numbers only: `node1`, `node2`, ….
-    private static final String USUAL_NAME = "node";
+    private static final String DEFAULT_NAME = "node";
 
     private final ClusterContext clusterContext;
     private final ImportReport importReport;
@@ -85,10 +85,10 @@ public final class SwarmImport {
             return first;
         }
         int number = 1;
-        while (names.contains(USUAL_NAME + number)) {
+        while (names.contains(DEFAULT_NAME + number)) {
             number++;
         }
-        return USUAL_NAME + number;
+        return DEFAULT_NAME + number;
     }
 
     private Outcome<Machine> record(String name, HostPort engine, String user)

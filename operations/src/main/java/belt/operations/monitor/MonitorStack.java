@@ -37,7 +37,7 @@ public final class MonitorStack {
     /// Where the password of Grafana's user `admin` is kept, below the cluster's folder.
     public static final String PASSWORD = "monitor/password";
 
-    /// The cluster's label with the address to which the leader sends its figures.
+    /// The cluster's label with the address to which the leader sends its metrics.
     public static final String PUSH_LABEL = "belt.influx-url";
 
     /// What keeps the measurements.
@@ -140,7 +140,7 @@ public final class MonitorStack {
                         "belt monitor up " + clusterContext.cluster().activeHost().orElse("NODE"));
     }
 
-    /// The address for the leader's figures once the stack has this database: the mesh on the leader's own node.
+    /// The address for the leader's metrics once the stack has this database: the mesh on the leader's own node.
     ///
     /// @return empty if the present one stays; an empty text for none
     public Optional<String> pushWith(Database database) {

@@ -18,9 +18,9 @@ import java.util.List;
 /// engine is moved to its socket: the addresses and the TLS flags are removed from the unit's drop-in, everything else
 /// in it stays, and a copy of the original file is kept beside it.
 public final class EngineMove {
-    private static final Duration LONGEST = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String FILE = "/etc/systemd/system/docker.service.d/10-machine.conf";
-    private static final String LOOK = "grep -qs -e '-H[ =]*tcp://' " + FILE;
+    private static final String CHECK_SCRIPT = "grep -qs -e '-H[ =]*tcp://' " + FILE;
 
     /// Changes the file named by `$1`.
     public static final String EDIT =
@@ -58,7 +58,7 @@ public final class EngineMove {
             throws InterruptedException {
         var client = new ClusterSsh(invocation, clusterContext.cluster()).client(List.of(machine));
         try (SshSession session = client.connect(ClusterSsh.target(machine))) {
-            if (!session.run(RemoteCommand.of(LOOK).root()).ok()) {
+            if (!session.run(RemoteCommand.of(CHECK_SCRIPT).root()).ok()) {
                 return false;
             }
             var onlyBasics = new FactsReader.Request(List.of(), List.of(), List.of(), List.of());
@@ -77,7 +77,7 @@ public final class EngineMove {
                     "take the addresses out of " + FILE,
                     RemoteCommand.of(List.of("sh", "-c", EDIT, "sh", FILE)).root());
             session.require(
-                    "restart the engine", RemoteCommand.of(RESTART).root().allowing(LONGEST));
+                    "restart the engine", RemoteCommand.of(RESTART).root().allowing(TIMEOUT));
             return true;
         }
     }

@@ -145,7 +145,7 @@ record ManagerNews(ClusterContext clusterContext) {
                 clusterContext
                         .invocation()
                         .out()
-                        .warn(line + "; belt machine provision " + name + " does that");
+                        .warn(line + "; belt repair " + name + " does that");
             } else {
                 clusterContext.invocation().out().detail(line);
             }

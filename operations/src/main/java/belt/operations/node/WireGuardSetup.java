@@ -22,7 +22,7 @@ import java.util.List;
 ///
 /// @param clusterContext the cluster
 public record WireGuardSetup(ClusterContext clusterContext) {
-    /// On every node that runs; a stopped one gets it with its start. A node that fails is reported: it goes on working
+    /// On every node that runs; a stopped one gets it with its start. A node that fails is reported: it continues working
     /// within its site.
     public void run() throws InterruptedException {
         List<Machine> nodes =
@@ -54,7 +54,7 @@ public record WireGuardSetup(ClusterContext clusterContext) {
                         name
                                 + " may lack WireGuard, which it needs for other sites: "
                                 + problem.getMessage()
-                                + "; belt machine provision "
+                                + "; belt repair "
                                 + name
                                 + " installs it");
     }

@@ -12,13 +12,13 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A long change of a cluster. One that an operator's belt makes, node by node, is kept as a label of the cluster,
+/// An operation of a cluster. One that an operator's belt makes, node by node, is kept as a label of the cluster,
 /// which that belt rewrites while it works; others are the managers' own.
 ///
 /// @param id a number, or what the managers change: `service/web`, `ca`
 /// @param state what became of it
 /// @param who made it: `ada@laptop`; empty for the managers' own
-/// @param command goes on with it, on any operator's machine
+/// @param command continues it, on any operator's machine
 /// @param began when it began; null if the managers do not say
 /// @param seen when its belt last reported; null for the managers' own
 /// @param progress how far it is: `3 of 50, w4: rebooting`

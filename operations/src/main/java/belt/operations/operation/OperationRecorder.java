@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// Lets everybody see a long change while this belt makes it, and go on with it if this belt ends. A cluster that does
+/// Lets everybody see an operation while this belt makes it, and continue it if this belt ends. A cluster that does
 /// not answer has no such record; the change is made all the same.
 ///
 /// @param clusterContext the cluster
-/// @param command goes on with it, on any operator's machine
+/// @param command continues it, on any operator's machine
 /// @param cancel called between two nodes if somebody cancels it from elsewhere
 public record OperationRecorder(ClusterContext clusterContext, String command, Runnable cancel) {
     private static final Duration INTERVAL = Duration.ofSeconds(5);

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
-/// The records of a cluster's long changes.
+/// The records of a cluster's operations.
 ///
 /// @param apis its machines' APIs
 public record OperationRecords(Apis apis) {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /// Passes progress on, and keeps it in a line for those who look at the cluster.
 final class ReportedProgress implements Progress {
-    private static final int LONGEST = 200;
+    private static final int MAX_LENGTH = 200;
 
     private final Progress shown;
     private int expected;
@@ -33,7 +33,7 @@ final class ReportedProgress implements Progress {
                         Stream.of(count, failures, latest)
                                 .filter(each -> !each.isEmpty())
                                 .toList());
-        return line.length() > LONGEST ? line.substring(0, LONGEST) : line;
+        return line.length() > MAX_LENGTH ? line.substring(0, MAX_LENGTH) : line;
     }
 
     private synchronized void count(boolean success) {

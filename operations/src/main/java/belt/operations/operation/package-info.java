@@ -1,4 +1,4 @@
-/// Long changes of a cluster, seen and taken over from any operator's machine.
+/// Operations of a cluster, seen and taken over from any operator's machine.
 @NullMarked
 package belt.operations.operation;
 

@@ -113,7 +113,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
         end(apis, nodes);
     }
 
-    /// The same without an evacuation that goes on.
+    /// The same without an evacuation that continues.
     static void end(Apis apis, List<NodeSummary> nodes) throws InterruptedException {
         for (NodeSummary node : nodes) {
             apis.changeThroughElections(

@@ -5,17 +5,17 @@ import belt.operations.api.Apis;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What an upgrade left behind whose belt has ended.
+/// What an upgrade left behind whose client has exited.
 public final class InterruptedUpgrades {
     private InterruptedUpgrades() {}
 
-    /// For each node that is still drained for an upgrade, a line that says how to go on.
+    /// For each node that is still drained for an upgrade, a line that says how to continue.
     public static List<String> drained(List<NodeSummary> nodes) {
         return nodes.stream()
                 .filter(Evacuation::isMarked)
                 .map(node ->
                         node.hostname()
-                                + " is drained for an upgrade; if none runs, belt op ls shows how to go on")
+                                + " is drained for an upgrade; if none runs, belt op ls shows how to continue")
                 .toList();
     }
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param clusterContext the cluster
 /// @param progress shows how far each manager is
-/// @param command goes on with the upgrade; the label's value
+/// @param command continues with the upgrade; the label's value
 public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, String command) {
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
@@ -76,7 +76,7 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
         }
     }
 
-    /// The cluster has one manager fewer until somebody goes on.
+    /// The cluster has one manager fewer until somebody continues.
     private void sayWorker(String name) {
         clusterContext
                 .invocation()
@@ -108,7 +108,7 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
         try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
             var nodes = new NodeChanges(clusterContext, apis);
             if (problem != null && !answers(apis, step)) {
-                throw problem; // a worker for now: running the command again goes on with it
+                throw problem; // a worker for now: running the command again continues it
             }
             progress.state(step.machine().name(), "promoting");
             nodes.setRole(step.node().id(), true);

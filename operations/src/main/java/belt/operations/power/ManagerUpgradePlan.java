@@ -203,7 +203,7 @@ public record ManagerUpgradePlan(
                 .toList();
     }
 
-    /// The command that goes on with an interrupted upgrade: with its size, its version and the other managers. Labels
+    /// The command that continues with an interrupted upgrade: with its size, its version and the other managers. Labels
     /// of older belts do not have it.
     public static String resumeCommand(List<NodeSummary> nodes) {
         String plain = "belt manager upgrade";

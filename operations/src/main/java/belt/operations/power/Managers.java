@@ -130,7 +130,7 @@ public record Managers(
     public static String whileDown(List<String> vital) {
         return "while "
                 + String.join(" or ", vital)
-                + " is down, too few managers answer for the cluster to decide anything; go on?";
+                + " is down, too few managers answer for the cluster to decide anything; continue?";
     }
 
     /// The name of the leader, if there is a cluster and it is known.

@@ -150,7 +150,7 @@ public record NodeUpgrade(
         }
     }
 
-    /// Nodes that did not come back keep their label: running the command again goes on with them.
+    /// Nodes that did not come back keep their label: running the command again continues them.
     private void restore(List<NodeSummary> moved, Map<String, BeltException> failed)
             throws InterruptedException {
         if (moved.isEmpty()) {
@@ -178,7 +178,7 @@ public record NodeUpgrade(
                 && !apis.answering(machine).isEmpty();
     }
 
-    /// Nodes get no tasks until somebody goes on with them.
+    /// Nodes get no tasks until somebody continues them.
     private void sayDrained(List<NodeSummary> nodes) {
         if (nodes.isEmpty()) {
             return;
@@ -190,7 +190,7 @@ public record NodeUpgrade(
                 .warn(
                         String.join(", ", names)
                                 + (names.size() == 1 ? " is" : " are")
-                                + " drained for now: the same command goes on; belt node upgrade "
+                                + " drained for now: the same command continues; belt node upgrade "
                                 + String.join(" ", names)
                                 + " alone lets tasks come back");
     }

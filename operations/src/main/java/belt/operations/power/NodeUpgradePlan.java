@@ -118,7 +118,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
                 throw new BeltException.InvalidInput(
                                 UpgradeProblem.NO_NODE,
                                 machine.name() + " is no node of the cluster")
-                        .withRemedy("belt machine provision " + machine.name());
+                        .withRemedy("belt repair " + machine.name());
             }
             var step =
                     new Step(
@@ -176,7 +176,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
         }
     }
 
-    /// Workers whose tasks go on together, then the others in batches, then managers sequentially, the leader last.
+    /// Workers whose tasks continue together, then the others in batches, then managers sequentially, the leader last.
     List<List<Step>> batches(List<NodeSummary> nodes, int size) {
         var batches = new ArrayList<List<Step>>();
         for (List<Step> group : Managers.of(nodes).inTurn(steps, step -> step.machine().name())) {

@@ -12,7 +12,7 @@ import java.util.HashMap;
 /// What the package source of a machine has newer than the machine, and upgrading to it: the engine, or the whole system
 /// with its kernel.
 public final class PackageUpgrades {
-    private static final Duration LONGEST = Duration.ofMinutes(30);
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
     private static final int NOTHING_NEWER = 9;
 
     /// What a machine lacks.
@@ -76,7 +76,7 @@ public final class PackageUpgrades {
                     }
                     """;
 
-    private static final String LOOK =
+    private static final String QUERY_SCRIPT =
             """
             unread=
             refresh() { [ -z "$REFRESH" ] || "$@" >/dev/null || unread=yes; }
@@ -170,7 +170,7 @@ public final class PackageUpgrades {
     }
 
     static String lookScript(boolean refresh) {
-        return "REFRESH=" + (refresh ? "yes" : "") + "\n" + SYSTEM + LOOK;
+        return "REFRESH=" + (refresh ? "yes" : "") + "\n" + SYSTEM + QUERY_SCRIPT;
     }
 
     /// Upgrades the engine's packages, containerd and runc among them, and restarts the engine if there was a newer one.
@@ -198,7 +198,7 @@ public final class PackageUpgrades {
 
     private static ExecResult run(SshSession session, String script) throws InterruptedException {
         return session.run(
-                RemoteCommand.of(script).root().to("upgrade packages").allowing(LONGEST));
+                RemoteCommand.of(script).root().to("upgrade packages").allowing(TIMEOUT));
     }
 
     private static void requireOk(SshSession session, ExecResult result, String what) {

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 /// @param progress shows how far each machine is
 /// @param upgrades whether nodes get this belt's beltd; otherwise they keep theirs
 record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean upgrades) {
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /// The node label that makes the leader wait longer for heartbeats.
     static final String RESTARTING = "belt.restarting";
@@ -83,8 +83,10 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean 
                                                     + name
                                                     + " docker swarm unlock"
                                             : "waiting for its node to be ready"));
-                    Deadline.in(LOOK)
-                            .await(LOOK, clusterContext.invocation().interrupts()::requested);
+                    Deadline.in(POLL_INTERVAL)
+                            .await(
+                                    POLL_INTERVAL,
+                                    clusterContext.invocation().interrupts()::requested);
                 }
             }
         }
@@ -107,7 +109,7 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean 
         return failed;
     }
 
-    /// The update goes on without the label, which also expires by itself.
+    /// The update continues without the label, which also expires by itself.
     private void label(List<Machine> machines, UnaryOperator<JsonObject> edit)
             throws InterruptedException {
         if (machines.isEmpty()) {

@@ -32,7 +32,7 @@ public record Relocation(List<Data> data, List<Stranded> stranded, String doubt)
                             + node
                             + ": service "
                             + service
-                            + " goes on without its content");
+                            + " continues without its content");
         }
 
         private String text() {
@@ -114,7 +114,7 @@ public record Relocation(List<Data> data, List<Stranded> stranded, String doubt)
                                         ServiceProblem.NO_ROOM,
                                         first.node() + ": " + first.describe())
                                 .withDetail(
-                                        "its tasks go on; to stop them until the node is active again:")
+                                        "its tasks continue; to stop them until the node is active again:")
                                 .withRemedy(
                                         "belt node update --availability drain " + first.node()));
     }

@@ -59,7 +59,7 @@ public final class Convergence {
     /// @param services ids or names
     /// @param progress shows how far they are
     /// @param unchanged whether nothing was changed before: tasks that have run for long enough then need not be watched
-    /// @throws BeltException.StillRunning after the invocation's timeout: the cluster goes on
+    /// @throws BeltException.StillRunning after the invocation's timeout: the cluster continues
     /// @throws BeltException.OperationFailed if an update stopped because of failures, or if waiting cannot help
     public void await(List<String> services, Progress progress, boolean unchanged)
             throws InterruptedException {
@@ -88,7 +88,7 @@ public final class Convergence {
             throw new BeltException.StillRunning(
                             CoreProblem.DEADLINE,
                             first.name + " has not converged: " + first.last.text())
-                    .withDetail("the cluster goes on with it")
+                    .withDetail("the cluster continues it")
                     .withRemedy("belt service ps " + first.name);
         }
     }

@@ -131,7 +131,7 @@ public final class ApiRoutes implements AutoCloseable {
                                 + " has no certificate for its API, which does not answer through SSH either: "
                                 + ssh.getMessage(),
                         cause)
-                .withRemedy("belt machine provision " + machine.name());
+                .withRemedy("belt repair " + machine.name());
     }
 
     @Override

@@ -12,8 +12,8 @@ public final class OutputGroups {
     /// What all outputs together may take; belt runs with a heap of 192 MB.
     private static final int BUDGET = 16 * 1024 * 1024;
 
-    private static final int MOST = 1024 * 1024;
-    private static final int LEAST = 4 * 1024;
+    private static final int MAX_BYTES = 1024 * 1024;
+    private static final int MIN_BYTES = 4 * 1024;
 
     /// Machines whose commands printed the same and ended the same way.
     ///
@@ -31,7 +31,7 @@ public final class OutputGroups {
 
     /// How many bytes of each stream may be kept if a command runs on so many machines.
     public static int limit(int machines) {
-        return Math.clamp(BUDGET / Math.max(1, machines) / 2, LEAST, MOST);
+        return Math.clamp(BUDGET / Math.max(1, machines) / 2, MIN_BYTES, MAX_BYTES);
     }
 
     /// Takes the output of a machine.

@@ -26,8 +26,8 @@ import java.util.function.Predicate;
 /// first and all have to succeed; once more than `--max-fail` have failed, no further one is begun.
 public final class SshFanout {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /// What is done on each machine.
     @FunctionalInterface
@@ -117,7 +117,7 @@ public final class SshFanout {
     }
 
     private SshSession connect(Machine machine) throws InterruptedException {
-        var backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+        var backoff = new Backoff(FIRST_PAUSE, MAX_PAUSE);
         for (int attempt = 0; ; attempt++) {
             stop.check();
             try {
@@ -128,7 +128,7 @@ public final class SshFanout {
                     throw e;
                 }
             }
-            Deadline.in(backoff.next()).await(LOOK, stop::requested);
+            Deadline.in(backoff.next()).await(POLL_INTERVAL, stop::requested);
         }
     }
 }

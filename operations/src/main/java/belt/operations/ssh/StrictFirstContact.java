@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 /// keys of the whole group, so that one question covers all machines that answer; machines that boot later get a later
 /// question. Without a terminal unknown machines are rejected.
 final class StrictFirstContact implements FirstContact {
-    private static final Duration LOOK = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     private final Invocation invocation;
     private final KnownHosts known;
@@ -112,7 +112,7 @@ final class StrictFirstContact implements FirstContact {
                     met.add(new Met(target, key));
                     return false;
                 };
-        var client = new SshClient(new SshClient.Settings(List.of(), known, look, LOOK));
+        var client = new SshClient(new SshClient.Settings(List.of(), known, look, POLL_INTERVAL));
         List<Fanout.Job<Boolean>> looks =
                 group.stream()
                         .filter(target -> !target.equals(first) && known.keysOf(target).isEmpty())

@@ -20,7 +20,7 @@ record ContainerForm(ServiceForm form) {
     private static final String ALL = "ALL";
 
     /// Readable by all users.
-    private static final long USUAL_MODE = 0444;
+    private static final long DEFAULT_MODE = 0444;
 
     private JsonObject service() {
         return form.service();
@@ -220,7 +220,7 @@ record ContainerForm(ServiceForm form) {
                             .put(owner(given, "uid"), "File", "UID")
                             .put(owner(given, "gid"), "File", "GID")
                             .put(
-                                    given.has("mode") ? given.number("mode") : USUAL_MODE,
+                                    given.has("mode") ? given.number("mode") : DEFAULT_MODE,
                                     "File",
                                     "Mode")
                             .put(

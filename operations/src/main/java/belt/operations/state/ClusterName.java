@@ -4,13 +4,13 @@ import belt.core.BeltException;
 
 /// What a cluster may be called: its name is a folder and part of host names, bridges and tags.
 final class ClusterName {
-    private static final int LONGEST = 40;
+    private static final int MAX_LENGTH = 40;
 
     private ClusterName() {}
 
     /// @return the name
     static String check(String name) {
-        if (name.length() > LONGEST
+        if (name.length() > MAX_LENGTH
                 || !name.matches("[A-Za-z][A-Za-z0-9_-]*")
                 || name.equals("active")) {
             throw new BeltException.InvalidInput(

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /// A path on a machine, over an SSH session of its own: reading a stream blocks everything else on its session.
 public final class RemoteEnd implements End {
-    private static final Duration LONGEST = Duration.ofDays(1);
+    private static final Duration TIMEOUT = Duration.ofDays(1);
     private static final int PIPE = 1 << 18;
     private static final int KEPT = 4096;
 
-    private static final String LOOK =
+    private static final String QUERY_SCRIPT =
             "if [ -d \"$1\" ]; then echo FOLDER; elif [ -e \"$1\" ]; then echo FILE; else echo NOTHING; exit 0; fi; stat -L -c %a \"$1\"; stat -L -c %s \"$1\"";
 
     /// `$1` the path, `$2` the source's name, `$3` its rights, `$4` its size. An existing file keeps its owner and its rights. Where no new
@@ -79,14 +79,14 @@ public final class RemoteEnd implements End {
     private RemoteCommand script(String text, String... words) {
         var all = new java.util.ArrayList<String>(List.of("sh", "-c", text, "sh"));
         all.addAll(List.of(words));
-        RemoteCommand command = RemoteCommand.of(all).within(LONGEST);
+        RemoteCommand command = RemoteCommand.of(all).within(TIMEOUT);
         return asRoot ? command.root() : command;
     }
 
     @Override
     public Found look() throws InterruptedException {
         List<String> lines =
-                session.require("look at " + copyPath.path(), script(LOOK, copyPath.path()))
+                session.require("look at " + copyPath.path(), script(QUERY_SCRIPT, copyPath.path()))
                         .stdout()
                         .lines()
                         .toList();

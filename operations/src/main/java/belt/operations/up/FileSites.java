@@ -85,7 +85,7 @@ public final class FileSites {
     }
 
     /// belt opens each provider once to list, stop and remove a cluster's machines: those of a second account would be lost
-    /// from sight, and go on costing money.
+    /// from sight, and continue costing money.
     private static void requireOneAccount(ClusterFile file, CurrentState currentState) {
         if (currentState.machines().keySet().containsAll(file.names())) {
             return;

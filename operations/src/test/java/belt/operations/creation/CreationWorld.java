@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// One seed of {@link CreationPropertyTest}: a cloud, an operator's folder, and processes of belt that are killed
-/// there. Machines are made, some are removed while that goes on or after it, and removed names are made again.
+/// there. Machines are made, some are removed while that continues or after it, and removed names are made again.
 final class CreationWorld {
     private static final int TIMEOUT = 60;
     private static final int BAD_DAYS = 10;

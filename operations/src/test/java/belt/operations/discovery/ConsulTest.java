@@ -85,7 +85,7 @@ class ConsulTest {
 
     private List<HostPort> read(String path) throws InterruptedException {
         String text = "consul://127.0.0.1:" + server.getLocalPort() + path;
-        return Discovery.parse(text, Path.of(""), Discovery.StoreOptions.USUAL).read();
+        return Discovery.parse(text, Path.of(""), Discovery.StoreOptions.DEFAULT).read();
     }
 
     @Test

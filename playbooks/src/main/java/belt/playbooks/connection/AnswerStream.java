@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What a shell prints, cut into the answers of its scripts: each ends with a line that begins with a mark.
 final class AnswerStream extends ByteArrayOutputStream {
-    private static final int LONGEST_END = 16;
+    private static final int MAX_END = 16;
 
     private final byte[] mark;
     private CompletableFuture<String> answer = new CompletableFuture<>();
@@ -48,7 +48,7 @@ final class AnswerStream extends ByteArrayOutputStream {
         if (last < 0 || buf[last] != '\n') {
             return;
         }
-        int least = Math.max(0, last - mark.length - LONGEST_END);
+        int least = Math.max(0, last - mark.length - MAX_END);
         for (int at = last - mark.length; at >= least; at--) {
             if (Arrays.equals(buf, at, at + mark.length, mark, 0, mark.length)) {
                 String printed = new String(buf, 0, at, StandardCharsets.UTF_8);

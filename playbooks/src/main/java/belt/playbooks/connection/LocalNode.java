@@ -98,7 +98,8 @@ public record LocalNode(Path folder, Map<String, String> environment, boolean ro
                 FutureTask<String> stderr =
                         collect(process.getErrorStream(), sinks == null ? null : sinks.stderr());
                 RemoteCommand.Limit limit = command.limit();
-                Duration time = limit.fixed() ? limit.time() : Patience.USUAL.atLeast(limit.time());
+                Duration time =
+                        limit.fixed() ? limit.time() : Patience.DEFAULT.atLeast(limit.time());
                 boolean ended = process.waitFor(time.toMillis(), TimeUnit.MILLISECONDS);
                 if (!ended) {
                     return new ExecResult(TIMED_OUT, null, "", "timed out", time);

@@ -112,7 +112,7 @@ final class NodeShell {
             throws InterruptedException, ExecutionException {
         while (true) {
             try {
-                return answer.get(CommandWatchdog.LOOK.toMillis(), TimeUnit.MILLISECONDS);
+                return answer.get(CommandWatchdog.POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
             } catch (TimeoutException _) {
                 watchdog.check();
             }
@@ -137,7 +137,7 @@ final class NodeShell {
                 .toString();
     }
 
-    /// Ends it once nothing runs in it. What scripts have left in the background goes on.
+    /// Ends it once nothing runs in it. What scripts have left in the background continues.
     void close() {
         feed.end();
     }

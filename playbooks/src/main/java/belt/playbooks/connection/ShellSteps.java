@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /// Steps that are quickly done by a script in a shell that is open anyway.
 final class ShellSteps {
-    private static final int LARGEST = 64 * 1024;
+    private static final int MAX_BYTES = 64 * 1024;
     private static final Duration SHORT = Duration.ofMinutes(2);
 
     private ShellSteps() {}
@@ -23,7 +23,8 @@ final class ShellSteps {
         return switch (step) {
             case Step.Exec exec when exec.limit().compareTo(SHORT) <= 0 ->
                     Optional.of(exec.script());
-            case Step.WriteFile(var path, var content, var mode) when content.length() <= LARGEST ->
+            case Step.WriteFile(var path, var content, var mode)
+                    when content.length() <= MAX_BYTES ->
                     Optional.of(write(path, content.getBytes(StandardCharsets.UTF_8), mode));
             case Step.SendFile(var source, var path, var mode, _) -> send(source, path, mode);
             case Step.Directory(var path, var mode) ->
@@ -36,7 +37,7 @@ final class ShellSteps {
 
     private static Optional<String> send(Path source, String path, int mode) {
         try {
-            return Files.size(source) <= LARGEST
+            return Files.size(source) <= MAX_BYTES
                     ? Optional.of(write(path, Files.readAllBytes(source), mode))
                     : Optional.empty();
         } catch (IOException _) {

@@ -11,7 +11,7 @@ final class Arithmetic {
     /// The operator `%` with several values in brackets behind it.
     static final String FORMAT = "% (…)";
 
-    private static final int MOST_TIMES = 100_000;
+    private static final int MAX_TIMES = 100_000;
 
     private Arithmetic() {}
 
@@ -45,7 +45,7 @@ final class Arithmetic {
             return both;
         }
         if (operator.equals("*") && left instanceof String text && right instanceof Long times) {
-            if (times > MOST_TIMES) {
+            if (times > MAX_TIMES) {
                 throw JinjaException.unsupported(offset, "repeating a text " + times + " times");
             }
             return text.repeat((int) Math.max(0, times));

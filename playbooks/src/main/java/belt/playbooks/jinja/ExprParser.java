@@ -19,7 +19,7 @@ final class ExprParser {
 
     private final List<Token> tokens;
 
-    /// Unknown filters, tests and functions: parsing goes on behind them, so that all are told.
+    /// Unknown filters, tests and functions: parsing continues behind them, so that all are told.
     private final List<JinjaException> unknown = new ArrayList<>();
 
     private int at;

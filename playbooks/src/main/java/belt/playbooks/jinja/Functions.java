@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// The functions of expressions: `lookup`, `query` or `q`, `range` and `dict`.
 final class Functions {
     private static final Set<String> NAMES = Set.of("lookup", "query", "q", "range", "dict");
-    private static final long LONGEST = 100_000;
+    private static final long MAX_LENGTH = 100_000;
 
     private Functions() {}
 
@@ -88,9 +88,9 @@ final class Functions {
         long from = numbers.size() == 1 ? 0 : numbers.getFirst();
         long to = numbers.size() == 1 ? numbers.getFirst() : numbers.get(1);
         long step = numbers.size() == 3 ? numbers.get(2) : 1;
-        if (step == 0 || Math.abs((to - from) / step) > LONGEST) {
+        if (step == 0 || Math.abs((to - from) / step) > MAX_LENGTH) {
             throw JinjaException.wrong(
-                    call.offset(), "range has a step of 0 or more than " + LONGEST + " items");
+                    call.offset(), "range has a step of 0 or more than " + MAX_LENGTH + " items");
         }
         return new ArrayList<>(
                 LongStream.iterate(from, n -> step > 0 ? n < to : n > to, n -> n + step)

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// YAML as PyYAML writes it for Ansible: sorted keys, lists not indented below their key, lines folded after 80 columns.
 final class PythonYaml {
     private static final int WIDTH = 80;
-    private static final int LONGEST_KEY = 128;
+    private static final int MAX_KEY = 128;
 
     /// Plain texts that YAML 1.1 reads as something else: null, truth values, numbers, times, `<<` and `=`.
     private static final Pattern RESOLVED =
@@ -120,7 +120,7 @@ final class PythonYaml {
     }
 
     private void key(String key, boolean inside) {
-        if (key.length() > LONGEST_KEY || key.indexOf('\n') >= 0) {
+        if (key.length() > MAX_KEY || key.indexOf('\n') >= 0) {
             throw JinjaException.unsupported(
                     offset, "YAML with a key of " + key.length() + " characters");
         }
@@ -168,7 +168,7 @@ final class PythonYaml {
         }
     }
 
-    /// @param margin where it goes on after a fold; 0 for a key, which has one line
+    /// @param margin where it continues after a fold; 0 for a key, which has one line
     /// @param inside whether it is in brackets, where more characters have a meaning
     private void scalar(String text, int margin, boolean inside) {
         if (SPECIAL.matcher(text).find()) {

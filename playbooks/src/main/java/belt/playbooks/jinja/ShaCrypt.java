@@ -17,10 +17,10 @@ public record ShaCrypt(boolean sha512) {
     private static final String ALPHABET =
             "./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final int USUAL_ROUNDS = 5000;
+    private static final int DEFAULT_ROUNDS = 5000;
 
-    static final int FEWEST_ROUNDS = 1000;
-    static final int MOST_ROUNDS = 999_999_999;
+    static final int MIN_ROUNDS = 1000;
+    static final int MAX_ROUNDS = 999_999_999;
 
     /// The longest salt that counts.
     public static final int SALT = 16;
@@ -51,10 +51,10 @@ public record ShaCrypt(boolean sha512) {
 
     /// With the usual number of rounds, which the hash does not name.
     public String hash(String password, String salt) {
-        return hash(password, salt, USUAL_ROUNDS, "");
+        return hash(password, salt, DEFAULT_ROUNDS, "");
     }
 
-    /// @param rounds {@link #FEWEST_ROUNDS} to {@link #MOST_ROUNDS}
+    /// @param rounds {@link #MIN_ROUNDS} to {@link #MAX_ROUNDS}
     public String hash(String password, String salt, int rounds) {
         return hash(password, salt, rounds, "rounds=" + rounds + "$");
     }

@@ -24,7 +24,7 @@ final class TemplateParser {
     private boolean stripNext;
     private int depth;
 
-    /// What is wrong in single `{{ … }}`: parsing goes on behind them.
+    /// What is wrong in single `{{ … }}`: parsing continues behind them.
     private final List<JinjaException> wrong = new ArrayList<>();
 
     /// @param file whether it is a file, not a string of a playbook

@@ -216,12 +216,12 @@ final class TextFilters {
             return hash.hash(password, salt);
         }
         int rounds = given.number("rounds", 0);
-        if (rounds < ShaCrypt.FEWEST_ROUNDS || rounds > ShaCrypt.MOST_ROUNDS) {
+        if (rounds < ShaCrypt.MIN_ROUNDS || rounds > ShaCrypt.MAX_ROUNDS) {
             throw given.wrong(
                     "needs "
-                            + ShaCrypt.FEWEST_ROUNDS
+                            + ShaCrypt.MIN_ROUNDS
                             + " to "
-                            + ShaCrypt.MOST_ROUNDS
+                            + ShaCrypt.MAX_ROUNDS
                             + " rounds, not "
                             + rounds);
         }

@@ -16,7 +16,7 @@ final class ListLookups {
     private static final Pattern SHORT =
             Pattern.compile("(?:(\\w+)-)?(\\w+)(?:/(-?\\w+))?(?::(.+))?");
 
-    private static final int LONGEST = 100_000;
+    private static final int MAX_LENGTH = 100_000;
 
     private ListLookups() {}
 
@@ -201,7 +201,7 @@ final class ListLookups {
         if (stride > 0 ? end < start : end > start) {
             throw wrong("the sequence '" + term + "' goes the other way than its stride");
         }
-        if (Math.abs((end - start) / stride) >= LONGEST) {
+        if (Math.abs((end - start) / stride) >= MAX_LENGTH) {
             throw wrong("the sequence '" + term + "' is too long");
         }
         String format = parts.getOrDefault("format", "%d").replaceFirst("%(\\d*)i", "%$1d");

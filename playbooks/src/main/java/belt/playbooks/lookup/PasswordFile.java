@@ -34,7 +34,7 @@ record PasswordFile(Path file, int length, String characters, Optional<ShaCrypt>
     private static final Set<String> OPTIONS = Set.of("length", "chars", "encrypt");
     private static final Path NOWHERE = Path.of("/dev/null");
     private static final String SALT = " salt=";
-    private static final int LONGEST = 4096;
+    private static final int MAX_LENGTH = 4096;
 
     private static final String LOWER = "abcdefghijklmnopqrstuvwxyz";
     private static final String UPPER = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
@@ -80,7 +80,7 @@ record PasswordFile(Path file, int length, String characters, Optional<ShaCrypt>
                             "the option " + name + " of the lookup 'password'");
                 });
         String length = String.valueOf(options.getOrDefault("length", 20L));
-        if (!length.matches("\\d{1,4}") || length.matches("0+") || number(length) > LONGEST) {
+        if (!length.matches("\\d{1,4}") || length.matches("0+") || number(length) > MAX_LENGTH) {
             throw wrong("cannot make a password with a length of " + length);
         }
         Object encrypt = options.get("encrypt");

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A command that goes on after its task: `async` with `poll: 0`. The home of the account has a folder for it with the
+/// A command that continues after its task: `async` with `poll: 0`. The home of the account has a folder for it with the
 /// command, what it prints and at last `rc`, its exit code.
 ///
 /// @param id letters and digits

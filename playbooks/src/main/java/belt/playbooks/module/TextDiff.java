@@ -8,7 +8,7 @@ public record TextDiff(String path, String before, String after) {
     private static final int CONTEXT = 3;
 
     /// Texts with more lines than this are shown as replaced as a whole.
-    private static final int LONGEST = 4000;
+    private static final int MAX_LENGTH = 4000;
 
     /// A line with its sign, and how many lines of both texts stand before it.
     private record Line(char sign, String text, int old, int now) {}
@@ -62,7 +62,7 @@ public record TextDiff(String path, String before, String after) {
 
     /// By the longest common subsequence.
     private static List<Line> compare(List<String> old, List<String> now) {
-        boolean small = old.size() <= LONGEST && now.size() <= LONGEST;
+        boolean small = old.size() <= MAX_LENGTH && now.size() <= MAX_LENGTH;
         int[][] common = small ? common(old, now) : new int[0][];
         var lines = new ArrayList<Line>();
         int i = 0;

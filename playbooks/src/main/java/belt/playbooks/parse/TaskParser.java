@@ -206,7 +206,7 @@ final class TaskParser {
         return Optional.of(new Task.Retry(until, attempts, Keywords.number(task, "delay", 5)));
     }
 
-    /// With `poll: 0` a command goes on in the background. Otherwise belt waits, however often Ansible would ask.
+    /// With `poll: 0` a command continues in the background. Otherwise belt waits, however often Ansible would ask.
     private static Optional<Task.Async> async(Mapping task) {
         int seconds = Keywords.number(task, "async", 0);
         return seconds == 0

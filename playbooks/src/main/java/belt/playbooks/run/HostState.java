@@ -286,7 +286,7 @@ final class HostState {
         return new Scope(all, this::read, lookups(task));
     }
 
-    /// Keeps the result of a task that was to go on in the background, but has ended: only commands go on there.
+    /// Keeps the result of a task that was to continue in the background, but has ended: only commands continue there.
     ///
     /// @return what the task says
     TaskResult keepJob(TaskResult done) {

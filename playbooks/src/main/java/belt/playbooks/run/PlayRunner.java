@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a playbook on nodes as Ansible's default strategy does: each task on all nodes before the next one; a node whose
-/// task fails drops out, the others go on.
+/// task fails drops out, the others continue.
 public final class PlayRunner {
     /// @param check whether only to report what would be done
     /// @param diff whether to show how files change

@@ -83,7 +83,7 @@ public record Inherited(
     /// @param throttle on how many nodes at once it may run; 0 for no limit of its own
     public record Manner(Optional<Boolean> diff, int throttle) {}
 
-    /// @param ignored whether the play goes on when the task fails
+    /// @param ignored whether the play continues when the task fails
     /// @param fatal whether a failure on one node ends the play on all
     public record Failures(boolean ignored, boolean fatal) {}
 

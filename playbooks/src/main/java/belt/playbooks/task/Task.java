@@ -55,7 +55,7 @@ public record Task(
     }
 
     /// @param limit how long its command may take
-    /// @param detached whether the command goes on in the background
+    /// @param detached whether the command continues in the background
     public record Async(Duration limit, boolean detached) {}
 
     /// @param items a list, or an expression that gives one

@@ -21,7 +21,7 @@ public record PortRange(Protocol protocol, int first, int last) {
     private static final int LAST = 65_535;
 
     /// Fewer neighbours than this keep a rule each, so that one of them can go without touching the others.
-    private static final int SHORTEST_RANGE = 5;
+    private static final int MIN_RANGE = 5;
 
     public static PortRange of(Protocol protocol, int port) {
         return new PortRange(protocol, port, port);
@@ -57,7 +57,7 @@ public record PortRange(Protocol protocol, int first, int last) {
             if (end < sorted.size() && sorted.get(end).covers(before.protocol, before.last + 1)) {
                 continue;
             }
-            if (end - start < SHORTEST_RANGE) {
+            if (end - start < MIN_RANGE) {
                 joined.addAll(sorted.subList(start, end));
             } else {
                 joined.add(new PortRange(before.protocol, sorted.get(start).first, before.last));

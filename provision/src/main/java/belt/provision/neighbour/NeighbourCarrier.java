@@ -36,7 +36,7 @@ public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
 
     private static final int OWN_COPIES = 4;
     private static final int TRIES = 2;
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final SshClient client;
     private final int machines;
@@ -72,7 +72,7 @@ public final class NeighbourCarrier implements BundleCarrier, AutoCloseable {
         Neighbours neighbours =
                 byDigest.computeIfAbsent(
                         bundle.sha256(),
-                        _ -> new Neighbours(machines, together, ownCopies, PATIENCE));
+                        _ -> new Neighbours(machines, together, ownCopies, TIMEOUT));
         LongConsumer moved =
                 bytes -> {
                     neighbours.moved();

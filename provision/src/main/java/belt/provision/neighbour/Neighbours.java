@@ -18,7 +18,7 @@ final class Neighbours {
     static final int COPIES = 60;
 
     /// Neighbours at a time: each is a connection from here.
-    private static final int MOST = 32;
+    private static final int MAX_COUNT = 32;
 
     /// Failed transfers without a successful one after which no more neighbours are tried: the network keeps the machines
     /// apart.
@@ -46,7 +46,7 @@ final class Neighbours {
     Neighbours(int expected, int together, int ownCopies, Duration patience) {
         this.expected = expected;
         this.ownCopies = ownCopies;
-        this.most = Math.min(MOST, together / AT_ONCE + 1);
+        this.most = Math.min(MAX_COUNT, together / AT_ONCE + 1);
         this.patience = patience;
     }
 

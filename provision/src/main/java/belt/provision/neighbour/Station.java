@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class Station implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Station.class);
     private static final Duration OPENING = Duration.ofSeconds(10);
-    private static final Duration LONGEST = Duration.ofHours(6);
+    private static final Duration TIMEOUT = Duration.ofHours(6);
 
     private final Neighbours neighbours;
     private final Neighbour neighbour;
@@ -43,7 +43,7 @@ final class Station implements AutoCloseable {
                 session.start(
                         RemoteCommand.of(PassingScripts.serve(bundle))
                                 .root()
-                                .within(LONGEST)
+                                .within(TIMEOUT)
                                 .reading(new HeldOpen(program() + "\n" + neighbour.token() + "\n"))
                                 .writing(lines, lines));
         Thread.ofVirtual().name("station-", 0).start(() -> attend(lines));

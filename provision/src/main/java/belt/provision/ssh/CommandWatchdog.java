@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 /// progress; one thread checks.
 public final class CommandWatchdog {
     /// The time between two checks.
-    public static final Duration LOOK = Duration.ofMillis(100);
+    public static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     static final Duration TELL = Duration.ofSeconds(30);
 
@@ -62,7 +62,7 @@ public final class CommandWatchdog {
         };
     }
 
-    /// Returns if the wait goes on. Otherwise the caller ends the command.
+    /// Returns if the wait continues. Otherwise the caller ends the command.
     ///
     /// @throws BeltException.OperationFailed if its time is over
     /// @throws InterruptedException if a stop was requested, and it is silent for longer than expected

@@ -15,7 +15,7 @@ final class JschExecutor {
     /// Longer than a silent connection lasts: while sshd lives, it answers.
     private static final Duration OPENING = Duration.ofMinutes(1);
 
-    private static final Duration LOOK = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private JschExecutor() {}
 
@@ -68,7 +68,7 @@ final class JschExecutor {
 
     private static void wakeAtEnd(Session connection, Channel channel) {
         try {
-            Deadline.in(OPENING).await(LOOK, () -> !connection.isConnected());
+            Deadline.in(OPENING).await(POLL_INTERVAL, () -> !connection.isConnected());
             synchronized (channel) {
                 channel.notifyAll();
             }

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /// An output of a remote command after its first line, which belt's wrapper prints and which contains the
 /// process id. Output of a login shell's start-up files and of sudo before it is kept separately.
 final class MarkedOutput extends OutputStream {
-    private static final int LONGEST_PREFACE = 16 * 1024;
+    private static final int MAX_PREFACE = 16 * 1024;
 
     private final byte[] mark;
     private final OutputStream out;
@@ -78,7 +78,7 @@ final class MarkedOutput extends OutputStream {
             if (bytes[from - 1] == '\n') {
                 look();
             }
-            if (preface.size() > LONGEST_PREFACE) {
+            if (preface.size() > MAX_PREFACE) {
                 byte[] all = preface.toByteArray();
                 preface.reset();
                 preface.write(all, all.length / 2, all.length - all.length / 2);

@@ -20,7 +20,7 @@ public final class OwnHostKey {
     public static final String FILE = "/etc/ssh/ssh_host_ed25519_key.pub";
 
     private static final Duration RELOAD = Duration.ofSeconds(10);
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private static final String MAKE =
             """
@@ -32,7 +32,7 @@ public final class OwnHostKey {
             cat belt_host_key.pub
             """;
 
-    /// Open connections go on; the daemon reloads its keys.
+    /// Open connections continue; the daemon reloads its keys.
     private static final String SHOW =
             """
             cd /etc/ssh && mv -f belt_host_key ssh_host_ed25519_key && mv -f belt_host_key.pub ssh_host_ed25519_key.pub || exit
@@ -69,7 +69,7 @@ public final class OwnHostKey {
         }
         // a server that never reloads must not cost the whole timeout: wait by the speed just seen
         if (!Deadline.in(RELOAD.plus(made.took().plus(shown.took()).multipliedBy(10)))
-                .await(LOOK, () -> shows(client, target, own))) {
+                .await(POLL_INTERVAL, () -> shows(client, target, own))) {
             return Optional.of("its SSH server shows its new host key when it is restarted");
         }
         client.knownHosts().succeed(target, session.hostKey(), own);

@@ -11,11 +11,11 @@ import java.util.function.Consumer;
 /// @param stop ends a wait that has become unusually long
 public record Patience(Duration timeout, Consumer<String> onSlow, StopRequest stop) {
     /// The default of `--timeout`, without messages.
-    public static final Patience USUAL =
+    public static final Patience DEFAULT =
             new Patience(Duration.ofMinutes(10), _ -> {}, StopRequest.NEVER);
 
     /// What any work gets: a short `--timeout` that is meant for another wait must not break a step off.
-    public static final Duration LEAST = Duration.ofSeconds(20);
+    public static final Duration MIN_TIMEOUT = Duration.ofSeconds(20);
 
     /// The timeout, or this time if it is longer.
     public Duration atLeast(Duration time) {

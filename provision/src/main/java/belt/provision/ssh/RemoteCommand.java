@@ -32,7 +32,8 @@ public record RemoteCommand(
 
     /// Runs as the login account, without input, for as long as it makes progress: see {@link Patience}.
     public static RemoteCommand of(String script) {
-        return new RemoteCommand(script, false, "", new Limit(Patience.LEAST, false), null, null);
+        return new RemoteCommand(
+                script, false, "", new Limit(Patience.MIN_TIMEOUT, false), null, null);
     }
 
     /// The words are quoted for the shell.

@@ -137,8 +137,8 @@ public final class RemoteProcess implements AutoCloseable {
     /// @throws InterruptedException if the caller was interrupted; the command was killed
     public ExecResult await() throws InterruptedException {
         try {
-            while (!output.awaitEnd(CommandWatchdog.LOOK.toMillis())
-                    || !Deadline.in(CommandWatchdog.LOOK).await(POLL, channel::isClosed)) {
+            while (!output.awaitEnd(CommandWatchdog.POLL_INTERVAL.toMillis())
+                    || !Deadline.in(CommandWatchdog.POLL_INTERVAL).await(POLL, channel::isClosed)) {
                 watchdog.check();
             }
         } catch (BeltException | InterruptedException e) {

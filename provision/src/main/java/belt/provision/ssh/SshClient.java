@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 /// behind them: docs/design/provision.md.
 public final class SshClient {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-    private static final Duration LOOK = Duration.ofMillis(100);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
 
     /// How many times the time for a connection a greeting may take: the kernel accepts, but a new process greets.
     private static final int GREETING = 3;
@@ -67,7 +67,7 @@ public final class SshClient {
                 KnownHosts knownHosts,
                 FirstContact firstContact,
                 Duration connectTimeout) {
-            this(identities, knownHosts, firstContact, connectTimeout, Patience.USUAL);
+            this(identities, knownHosts, firstContact, connectTimeout, Patience.DEFAULT);
         }
 
         public Settings {
@@ -146,8 +146,8 @@ public final class SshClient {
 
     /// A further connection to a machine that has one: sshd drops some while others log in.
     private SshSession again(SshTarget target) throws InterruptedException {
-        Deadline deadline = Deadline.in(Patience.LEAST);
-        var backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+        Deadline deadline = Deadline.in(Patience.MIN_TIMEOUT);
+        var backoff = new Backoff(FIRST_PAUSE, MAX_PAUSE);
         while (true) {
             try {
                 return connectThroughJumps(target);
@@ -197,9 +197,9 @@ public final class SshClient {
                 onWaiting.accept(new Waiting(target, stageOf(e), why, attempt, waited));
             }
             Duration now = next.compareTo(deadline.left()) < 0 ? next : deadline.left();
-            Deadline.in(now).await(LOOK, stop::requested);
+            Deadline.in(now).await(POLL_INTERVAL, stop::requested);
             Duration longer = pause.multipliedBy(3).dividedBy(2);
-            pause = longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE;
+            pause = longer.compareTo(MAX_PAUSE) < 0 ? longer : MAX_PAUSE;
         }
     }
 
@@ -249,7 +249,7 @@ public final class SshClient {
         Patience patience = settings.patience();
         Deadline deadline = Deadline.in(patience.timeout());
         Deadline tell = Deadline.in(settings.connectTimeout());
-        var backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+        var backoff = new Backoff(FIRST_PAUSE, MAX_PAUSE);
         while (true) {
             var connectProgress = new ConnectProgress(settings.connectTimeout());
             try {
@@ -334,7 +334,7 @@ public final class SshClient {
                 ConnectStage stage = connectProgress.connectStage();
                 boolean greeted = stage.compareTo(ConnectStage.BANNER) > 0;
                 if (waited.compareTo(greeted ? LOGIN : round.multipliedBy(GREETING)) >= 0
-                        || waited.compareTo(patience.atLeast(Patience.LEAST)) >= 0) {
+                        || waited.compareTo(patience.atLeast(Patience.MIN_TIMEOUT)) >= 0) {
                     throw e;
                 }
                 patience.stop().check();

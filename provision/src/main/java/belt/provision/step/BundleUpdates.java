@@ -50,7 +50,7 @@ public final class BundleUpdates implements AutoCloseable {
 
     /// @param archive the files that a machine lacks
     /// @param copies a line for each other file: time, mode, path below `/opt/belt`, path in the bundle. A
-    ///     jar's line may go on with its digest and its ranges, `START:LENGTH` from 1 on: of the former jar, or with
+    ///     jar's line may continue with its digest and its ranges, `START:LENGTH` from 1 on: of the former jar, or with
     ///     `+` in front of the archive's file `PATH.added`
     record Update(NodeBundle archive, String copies) {}
 

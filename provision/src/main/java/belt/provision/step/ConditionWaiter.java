@@ -20,9 +20,9 @@ import java.util.function.Consumer;
 final class ConditionWaiter {
     private static final Duration PAUSE = Duration.ofMillis(150);
     private static final Duration ANSWER = Duration.ofSeconds(5);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
-    private static final Duration LONGEST_CHECK = Duration.ofSeconds(30);
-    private static final Duration LONGEST_ANSWER = Duration.ofSeconds(60);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(8);
+    private static final Duration MAX_CHECK = Duration.ofSeconds(30);
+    private static final Duration MAX_ANSWER = Duration.ofSeconds(60);
     private static final int PAUSES_BETWEEN_CHECKS = 10;
 
     private final SshSession session;
@@ -36,19 +36,19 @@ final class ConditionWaiter {
     void await(Step.WaitFor step, Consumer<String> onProgress) throws InterruptedException {
         Duration timeout =
                 step.condition() instanceof Condition.Ping
-                        ? session.patience().atLeast(Patience.LEAST)
+                        ? session.patience().atLeast(Patience.MIN_TIMEOUT)
                         : step.limit();
         var watchdog = new StartupWatchdog(step, timeout, System::nanoTime);
         Deadline check = Deadline.in(PAUSE.multipliedBy(PAUSES_BETWEEN_CHECKS));
         // a slow machine gets more time for an answer, and fewer questions: they take its processor
         while (true) {
             Duration waited = watchdog.waited();
-            if (holds(step.condition(), between(ANSWER, waited.dividedBy(4), LONGEST_ANSWER))) {
+            if (holds(step.condition(), between(ANSWER, waited.dividedBy(4), MAX_ANSWER))) {
                 return;
             }
             Duration took = watchdog.waited().minus(waited);
             Duration pause =
-                    between(PAUSE, took.multipliedBy(3).plus(waited.dividedBy(40)), LONGEST_PAUSE);
+                    between(PAUSE, took.multipliedBy(3).plus(waited.dividedBy(40)), MAX_PAUSE);
             if (check.passed()) {
                 watchdog.seen(signs(step));
                 onProgress.accept("not yet");
@@ -57,7 +57,7 @@ final class ConditionWaiter {
                                 between(
                                         PAUSE,
                                         pause.multipliedBy(PAUSES_BETWEEN_CHECKS),
-                                        LONGEST_CHECK));
+                                        MAX_CHECK));
             }
             if (watchdog.over()) {
                 throw failed(step, watchdog.why());

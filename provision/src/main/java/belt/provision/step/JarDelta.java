@@ -19,7 +19,7 @@ record JarDelta(List<Range> ranges, Bytes added) {
     private static final int CENTRAL = 0x504b0102;
 
     /// A shorter range is sent: each one costs the machine two processes.
-    private static final int SHORTEST = 512;
+    private static final int MIN_LENGTH = 512;
 
     /// @param former whether it is in the former jar, and not in the added bytes
     record Range(boolean former, int offset, int length) {}
@@ -39,7 +39,7 @@ record JarDelta(List<Range> ranges, Bytes added) {
         var added = new ByteArrayOutputStream();
         int at = 0;
         for (Range range : found) {
-            if (range.former() && range.length() >= SHORTEST) {
+            if (range.former() && range.length() >= MIN_LENGTH) {
                 ranges.add(range);
             } else {
                 append(ranges, new Range(false, added.size(), range.length()));

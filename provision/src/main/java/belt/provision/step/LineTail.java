@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /// Keeps the last lines of a command's output, and forwards each immediately.
 public final class LineTail extends OutputStream {
-    private static final int LONGEST_LINE = 4096;
+    private static final int MAX_LINE = 4096;
 
     private final int keep;
     private final Consumer<String> onLine;
@@ -26,7 +26,7 @@ public final class LineTail extends OutputStream {
 
     @Override
     public synchronized void write(int b) {
-        if (b == '\n' || b == '\r' || line.size() == LONGEST_LINE) {
+        if (b == '\n' || b == '\r' || line.size() == MAX_LINE) {
             end();
         } else {
             line.write(b);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// Executes a plan over a session, step by step. An interrupted run is resumed by reading the facts and planning again:
 /// every step may be repeated. One object serves any number of machines concurrently.
 public final class StepRunner {
-    private static final Duration USUAL = Patience.LEAST;
+    private static final Duration DEFAULT_TIMEOUT = Patience.MIN_TIMEOUT;
 
     /// A package manager that is killed leaves a broken system.
     private static final Duration PACKAGES = Duration.ofMinutes(30);
@@ -115,14 +115,15 @@ public final class StepRunner {
                         problem)
                 .withDetail(
                         what
-                                + "once it can be written, run the same command again: it goes on there")
+                                + "once it can be written, run the same command again: it continues there")
                 .withRemedy("belt ssh " + node + (readOnly.isEmpty() ? " df -h" : " dmesg"));
     }
 
     private List<String> runOne(SshSession session, Step step, Reporter reporter, StopRequest stop)
             throws InterruptedException {
         switch (step) {
-            case Step.Hostname s -> script(session, s, StepScripts.hostname(s), USUAL, reporter);
+            case Step.Hostname s ->
+                    script(session, s, StepScripts.hostname(s), DEFAULT_TIMEOUT, reporter);
             case Step.InstallPackages s ->
                     script(session, s, StepScripts.install(s), PACKAGES, reporter);
             case Step.InstallNetworkTools s -> {
@@ -130,23 +131,27 @@ public final class StepRunner {
             }
             case Step.RemovePackages s ->
                     script(session, s, StepScripts.remove(s), PACKAGES, reporter);
-            case Step.Directory s -> script(session, s, StepScripts.directory(s), USUAL, reporter);
+            case Step.Directory s ->
+                    script(session, s, StepScripts.directory(s), DEFAULT_TIMEOUT, reporter);
             case Step.WriteFile s -> write(session, s.path(), s.content(), s.mode());
             case Step.WriteSecret s -> write(session, s.path(), s.content().reveal(), s.mode());
             case Step.SendFile s -> send(session, s, reporter);
             case Step.InstallBundle s -> installBundle(session, s, reporter);
-            case Step.Link s -> script(session, s, StepScripts.link(s), USUAL, reporter);
+            case Step.Link s -> script(session, s, StepScripts.link(s), DEFAULT_TIMEOUT, reporter);
             case Step.Sysctl s -> {
                 return sysctl(session, s);
             }
-            case Step.Service s -> script(session, s, StepScripts.service(s), USUAL, reporter);
-            case Step.Supervise s -> script(session, s, StepScripts.supervise(s), USUAL, reporter);
-            case Step.JoinGroup s -> script(session, s, StepScripts.joinGroup(s), USUAL, reporter);
+            case Step.Service s ->
+                    script(session, s, StepScripts.service(s), DEFAULT_TIMEOUT, reporter);
+            case Step.Supervise s ->
+                    script(session, s, StepScripts.supervise(s), DEFAULT_TIMEOUT, reporter);
+            case Step.JoinGroup s ->
+                    script(session, s, StepScripts.joinGroup(s), DEFAULT_TIMEOUT, reporter);
             case Step.Exec s -> script(session, s, s.script(), s.limit(), reporter);
             case Step.WaitFor s -> new ConditionWaiter(session, stop).await(s, reporter::progress);
             case Step.LoadImage s -> loadImage(session, s);
             case Step.Remove s ->
-                    script(session, s, StepScripts.remove(s.paths()), USUAL, reporter);
+                    script(session, s, StepScripts.remove(s.paths()), DEFAULT_TIMEOUT, reporter);
         }
         return List.of();
     }
@@ -217,7 +222,12 @@ public final class StepRunner {
                         : updates.get().find(session, step);
         NodeBundle sent = update.map(BundleUpdates.Update::archive).orElse(step.bundle());
         String archive = NodePaths.incoming(sent.version());
-        script(session, step, "mkdir -p /opt/belt && chmod 755 /opt/belt", USUAL, reporter);
+        script(
+                session,
+                step,
+                "mkdir -p /opt/belt && chmod 755 /opt/belt",
+                DEFAULT_TIMEOUT,
+                reporter);
         carrier.bring(session, sent, archive, reporter.bytes(size(sent.archive())));
         var copies =
                 new ByteArrayInputStream(

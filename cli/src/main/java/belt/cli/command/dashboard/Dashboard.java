@@ -24,7 +24,7 @@ final class Dashboard implements Command {
     private static final int PIPE_ROWS = 100;
 
     private final Opt<String> web =
-            Opt.maybe("--web", "PORT", WebDashboard.USUAL_PORT)
+            Opt.maybe("--web", "PORT", WebDashboard.DEFAULT_PORT)
                     .help("serve it for a browser on this machine instead");
 
     @Override

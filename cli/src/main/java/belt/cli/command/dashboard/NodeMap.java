@@ -12,7 +12,7 @@ import java.util.Map;
 /// A map of the nodes in the terminal: a line for each group, a sign for each node. Where there are too many of them, a
 /// sign stands for several nodes and shows the worst.
 record NodeMap(NodeGroups groups, int columns, boolean colours) {
-    private static final int LONGEST_NAME = 24;
+    private static final int MAX_NAME = 24;
 
     /// A node's state as sign and colour; the later, the worse.
     enum Sign {
@@ -61,7 +61,7 @@ record NodeMap(NodeGroups groups, int columns, boolean colours) {
         }
         int shown = entries.size() > most ? most - 1 : entries.size();
         int names = entries.stream().mapToInt(each -> CellText.width(name(each))).max().orElse(0);
-        int width = Math.min(LONGEST_NAME, names);
+        int width = Math.min(MAX_NAME, names);
         int room = columns - width - 2 - 16; // behind the signs stands how many nodes there are
         int largest = entries.stream().mapToInt(each -> each.getValue().size()).max().orElse(1);
         int each = Math.max(1, Math.ceilDiv(largest, Math.max(1, room)));

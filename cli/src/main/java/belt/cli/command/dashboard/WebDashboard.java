@@ -27,9 +27,9 @@ import java.util.regex.Pattern;
 /// The dashboard for a browser on this machine. Its address has a random key, which becomes a cookie: other users of the
 /// machine, and pages of other sites, get nothing.
 final class WebDashboard implements AutoCloseable {
-    static final String USUAL_PORT = "8377";
+    static final String DEFAULT_PORT = "8377";
 
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(20);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(20);
     private static final String COOKIE = "belt-dashboard";
 
     /// Where the page has its first state.
@@ -99,7 +99,7 @@ final class WebDashboard implements AutoCloseable {
         try {
             return HttpServer.create(new InetSocketAddress(loopback, port), 0);
         } catch (BindException e) {
-            if (port != Integer.parseInt(USUAL_PORT)) {
+            if (port != Integer.parseInt(DEFAULT_PORT)) {
                 throw e;
             }
             return HttpServer.create(new InetSocketAddress(loopback, 0), 0);
@@ -170,7 +170,7 @@ final class WebDashboard implements AutoCloseable {
     private void state(HttpExchange exchange, String query)
             throws IOException, InterruptedException {
         long known = query.matches("after=\\d{1,18}") ? Long.parseLong(query.substring(6)) : 0;
-        Board board = source.newerThan(known, LONGEST_WAIT);
+        Board board = source.newerThan(known, MAX_WAIT);
         send(exchange, 200, "application/json", bytes(Json.compact(BoardJson.of(board))));
     }
 

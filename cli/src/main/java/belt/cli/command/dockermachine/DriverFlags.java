@@ -62,7 +62,7 @@ final class DriverFlags {
                     "xhyve");
 
     /// The size where neither flag nor provider sets one; `generic` machines keep the size that they have.
-    private static final String USUAL_SIZE = "1gb";
+    private static final String DEFAULT_SIZE = "1gb";
 
     private record Flag(ProviderType type, ProviderOption option, Opt<?> opt) {}
 
@@ -163,7 +163,7 @@ final class DriverFlags {
                         .orElse(option.get().usual());
             }
         }
-        return type.name().equals("generic") ? "existing" : USUAL_SIZE;
+        return type.name().equals("generic") ? "existing" : DEFAULT_SIZE;
     }
 
     /// Moves credentials that were given as flags to where the provider looks for them: into the environment of this

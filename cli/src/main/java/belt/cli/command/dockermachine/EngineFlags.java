@@ -16,7 +16,7 @@ import java.util.Map;
 
 /// The flags of `create` that all drivers share, about the engine and classic Swarm.
 final class EngineFlags {
-    private static final String USUAL_URL = "https://get.docker.com";
+    private static final String DEFAULT_URL = "https://get.docker.com";
 
     private final Opt<String> installUrl =
             Opt.text("--engine-install-url", "URL")
@@ -68,8 +68,8 @@ final class EngineFlags {
         String url =
                 call.find(installUrl)
                         .or(() -> call.io().variable("MACHINE_DOCKER_INSTALL_URL"))
-                        .orElse(USUAL_URL);
-        if (!url.equals(USUAL_URL)) {
+                        .orElse(DEFAULT_URL);
+        if (!url.equals(DEFAULT_URL)) {
             call.out()
                     .warn(
                             "--engine-install-url has no effect: belt installs the engine from the system's own packages");

@@ -21,7 +21,7 @@ import java.util.Optional;
 ///
 /// @param call the command
 record Fleet(Call call) {
-    private static final String USUAL = "default";
+    private static final String DEFAULT_NAME = "default";
 
     /// The cluster; empty if there is none yet.
     Optional<ClusterState> cluster() {
@@ -104,7 +104,7 @@ record Fleet(Call call) {
         if (words.isEmpty()) {
             return List.of(
                     all.stream()
-                            .filter(machine -> machine.name().equals(USUAL))
+                            .filter(machine -> machine.name().equals(DEFAULT_NAME))
                             .findFirst()
                             .orElseThrow(() ->
                                     new BeltException.InvalidInput(

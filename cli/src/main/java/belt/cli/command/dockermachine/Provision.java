@@ -42,7 +42,7 @@ final class Provision implements Command {
                             "belt machine regenerate-certs -f --client-certs 'node[1:3]'",
                             "without a question, with the operator's own")
                     .note(
-                            "The cluster's CA stays: what was issued before goes on to count until it expires.");
+                            "The cluster's CA stays: what was issued before stays valid until it expires.");
         }
         return Verb.spec(
                         "provision",

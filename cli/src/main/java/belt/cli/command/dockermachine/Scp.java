@@ -110,7 +110,8 @@ final class Scp implements Command {
         if (collecting) {
             requireCollectable(call, sources, targets.getFirst());
         }
-        // of several machines the others go on, and the one that is off is told with the failures
+        // of several machines the others continue, and the one that is off is told with the
+        // failures
         Stream.concat(sources.stream().map(Source::path), targets.stream())
                 .filter(_ -> !collecting && targets.size() == 1)
                 .map(CopyPath::machine)

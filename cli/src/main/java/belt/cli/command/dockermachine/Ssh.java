@@ -25,7 +25,7 @@ import java.util.List;
 
 /// `belt machine ssh`: the words of the command are joined with blanks and read by the machine's shell, as ssh does.
 final class Ssh implements Command {
-    private static final Duration LONGEST = Duration.ofDays(7);
+    private static final Duration TIMEOUT = Duration.ofDays(7);
     private static final String LOGIN_SHELL = "exec ${SHELL:-sh}";
 
     @Override
@@ -69,7 +69,7 @@ final class Ssh implements Command {
             ExecResult result =
                     session.run(
                             RemoteCommand.of(command)
-                                    .within(LONGEST)
+                                    .within(TIMEOUT)
                                     .reading(in)
                                     .writing(io.out(), io.err()));
             if (result.ok()) {

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 /// `belt manage`, as `swarm manage` was: all engines behind one address.
 final class Manage implements Command {
     private static final String OVERCOMMIT = "swarm.overcommit";
-    private static final double USUAL_OVERCOMMIT = 0.05;
+    private static final double DEFAULT_OVERCOMMIT = 0.05;
 
     private final Opt<String> host =
             Opt.text("-H, --host, --listen", "ADDRESS")
@@ -143,7 +143,7 @@ final class Manage implements Command {
     }
 
     private double overcommit(Call call) {
-        double value = USUAL_OVERCOMMIT;
+        double value = DEFAULT_OVERCOMMIT;
         for (Map.Entry<String, String> each :
                 call.find(clusterOptions).orElse(Map.of()).entrySet()) {
             if (!each.getKey().equals(OVERCOMMIT) || !each.getValue().matches("\\d+(\\.\\d+)?")) {

@@ -20,10 +20,12 @@ import java.util.Map;
 
 /// `belt history`.
 final class HistoryLs implements Command {
-    private static final int USUAL = 20;
+    private static final int DEFAULT_COUNT = 20;
 
     private final Opt<Integer> count =
-            Opt.number("-n, --last", "COUNT").orElse(USUAL).help("so many of the latest changes");
+            Opt.number("-n, --last", "COUNT")
+                    .orElse(DEFAULT_COUNT)
+                    .help("so many of the latest changes");
 
     @Override
     public Spec spec() {

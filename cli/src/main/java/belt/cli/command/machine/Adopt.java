@@ -46,7 +46,7 @@ final class Adopt implements Command {
         return Spec.of(
                         Spec.Group.MACHINES,
                         "adopt",
-                        "Take up a cluster's machines from their tag at the provider")
+                        "Adopt a cluster's machines from their tag at the provider")
                 .arguments("tag:NAME")
                 .options(driver, define, sshKey)
                 .example("belt adopt tag:prod --driver digitalocean", "after a lost laptop")

@@ -81,8 +81,8 @@ final class Create implements Command {
                 .example("belt create 1gb 'w[1:500]' --join worker", "nodes without SSH")
                 .example("belt create 1gb db --plan", "what would be done, and what it costs")
                 .note(
-                        "Everything is written down before it is done: after a failure, Ctrl-C or a crash, belt resume goes on"
-                                + " and belt rollback removes what was made. Running it again goes on, too.");
+                        "Everything is written down before it is done: after a failure, Ctrl-C or a crash, belt resume continues"
+                                + " and belt rollback removes what was made. Running it again continues, too.");
     }
 
     @Override

@@ -49,7 +49,7 @@ final class Resume implements Command {
                         : Spec.of(
                                         Spec.Group.MACHINES,
                                         "resume",
-                                        "Go on with creates that were cut short")
+                                        "Continue creates that were cut short")
                                 .options(bare)
                                 .example("belt resume", "all of them, the oldest first")
                                 .example("belt resume --plan", "which there are")

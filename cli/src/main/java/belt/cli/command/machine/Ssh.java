@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 
 /// `belt ssh`: a terminal on one machine, or a command on any number of them.
 final class Ssh implements Command {
-    private static final Duration LONGEST = Duration.ofDays(7);
+    private static final Duration TIMEOUT = Duration.ofDays(7);
 
     /// The exit code of ssh itself.
     private static final int NOT_REACHED = 255;
@@ -139,7 +139,7 @@ final class Ssh implements Command {
             throws InterruptedException {
         try (SshSession session = client.connect(target)) {
             return CommandOutput.of(
-                    session, RemoteCommand.of(line).within(LONGEST), limit, _ -> {});
+                    session, RemoteCommand.of(line).within(TIMEOUT), limit, _ -> {});
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /// A change of the stack `monitor`.
 ///
-/// @param push the new address for the leader's figures, an empty text for none; empty if it stays
+/// @param push the new address for the leader's metrics, an empty text for none; empty if it stays
 /// @param rules the changes of the firewalls
 record MonitorChange(StackPlan plan, Optional<String> push, List<RuleChange> rules) {
     /// Prints it, and makes it unless the call is a plan.

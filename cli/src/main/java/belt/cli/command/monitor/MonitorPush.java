@@ -16,7 +16,7 @@ import belt.operations.plan.PlannedChange.Action;
 import belt.operations.state.SecretWords;
 import java.util.regex.Pattern;
 
-/// `belt monitor push`: where the leader sends the cluster's figures.
+/// `belt monitor push`: where the leader sends the cluster's metrics.
 final class MonitorPush implements Command {
     private static final String OFF = "off";
 
@@ -27,7 +27,7 @@ final class MonitorPush implements Command {
         return Spec.of(
                         Spec.Group.OBSERVE,
                         "monitor push",
-                        "Send the cluster's figures to InfluxDB, or show where they go")
+                        "Send the cluster's metrics to InfluxDB, or show where they go")
                 .arguments("[URL|off]")
                 .example(
                         "belt monitor push 'http://10.77.1.9:8086/write?db=telegraf'",

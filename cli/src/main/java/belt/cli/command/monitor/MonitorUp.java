@@ -105,7 +105,7 @@ final class MonitorUp implements Command {
                     .warn(
                             "Prometheus cannot read "
                                     + Words.count(names.size(), "node")
-                                    + " without a certificate for the API: belt machine provision "
+                                    + " without a certificate for the API: belt repair "
                                     + String.join(" ", names));
         }
     }

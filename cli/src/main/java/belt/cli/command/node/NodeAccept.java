@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /// `belt node accept`: accepts machines that came with a manager's ticket. Shows their identity first: the source
 /// address has to be the address that the provider reports for that machine.
 final class NodeAccept implements Command {
-    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /// @param node the waiting node
     /// @param machine the machine of that name on record; empty if there is none
@@ -189,7 +189,7 @@ final class NodeAccept implements Command {
         boolean in =
                 Deadline.in(call.get(Globals.TIMEOUT))
                         .await(
-                                LOOK,
+                                POLL_INTERVAL,
                                 () -> {
                                     call.interrupts().check();
                                     NodeSummary now = client.requireNode(node.id());

@@ -5,7 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
-import belt.cli.command.op.LongChange;
+import belt.cli.command.op.RecordedOperation;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
@@ -30,7 +30,7 @@ final class NodeReplace implements Command {
                 .note(
                         "NEW is a machine that belt has made a node of: belt create. OLD is demoted if it is a manager, its tasks move,"
                                 + " and it leaves the cluster; its machine stays until belt rm. After an interruption the same command"
-                                + " goes on. Volumes are not copied: if a service has one on OLD, it needs --accept-risk data-loss.");
+                                + " continues. Volumes are not copied: if a service has one on OLD, it needs --accept-risk data-loss.");
     }
 
     @Override
@@ -102,7 +102,7 @@ final class NodeReplace implements Command {
             Call call, ClusterContext clusterContext, String old, Machine next, Work work)
             throws InterruptedException {
         // by its name, since an id is unknown once the node has left
-        LongChange.run(
+        RecordedOperation.run(
                 call,
                 clusterContext,
                 "belt node replace " + old + " " + next.name(),

@@ -36,7 +36,7 @@ final class NodeRole implements Command {
                                 "three managers outlive the loss of one")
                 : Spec.of(Spec.Group.NODES, "node demote", "Make managers workers again")
                         .arguments("NODE…")
-                        .example("belt node demote node3", "it goes on running its tasks");
+                        .example("belt node demote node3", "it continues running its tasks");
     }
 
     @Override

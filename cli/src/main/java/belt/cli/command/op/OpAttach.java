@@ -29,24 +29,25 @@ import java.util.Optional;
 
 /// `belt op attach`.
 ///
-/// @param runner goes on with an operation whose belt has ended
+/// @param runner continues with an operation whose client has exited
 record OpAttach(CommandRunner runner) implements Command {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofDays(7);
+    private static final Duration TIMEOUT = Duration.ofDays(7);
 
     @Override
     public Spec spec() {
         return Spec.of(
                         Spec.Group.OBSERVE,
                         "op attach",
-                        "Follow a long change, or go on with it if its belt has ended")
+                        "Follow an operation, or continue it if its client has exited")
                 .arguments("OPERATION")
                 .example("belt op attach 3", "as belt op ls lists it")
                 .example("belt op attach service/web", "until the update of web has ended")
                 .note(
-                        "Ctrl-C ends only the look at it. An interrupted operation is continued here, after a question, by the"
+                        "Ctrl-C detaches. An interrupted operation is continued here, after a question, by the"
                                 + " command that belt op ls shows.")
-                .unplannable("it follows what goes on; add --plan to the command it would run");
+                .unplannable(
+                        "it follows a running operation; add --plan to the command it would run");
     }
 
     @Override
@@ -90,7 +91,7 @@ record OpAttach(CommandRunner runner) implements Command {
             scope.interruptible(true);
             call.out().say(first.command() + ", by " + first.who());
             String line = "";
-            Deadline deadline = Deadline.in(LONGEST);
+            Deadline deadline = Deadline.in(TIMEOUT);
             while (seen.state().active() && deadline.pause(INTERVAL)) {
                 if (!seen.progress().equals(line) && !seen.progress().isEmpty()) {
                     line = seen.progress();
@@ -146,7 +147,7 @@ record OpAttach(CommandRunner runner) implements Command {
     private int goOn(Call call, ClusterOperation operation) {
         call.prompt()
                 .confirm(
-                        "%s was interrupted%s. Go on with '%s' here?"
+                        "%s was interrupted%s. Continue '%s' here?"
                                 .formatted(
                                         operation.who(),
                                         operation.progress().isEmpty()

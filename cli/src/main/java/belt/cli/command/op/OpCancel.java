@@ -21,7 +21,7 @@ final class OpCancel implements Command {
         return Spec.of(
                         Spec.Group.OBSERVE,
                         "op cancel",
-                        "End a long change after its current step, wherever it runs")
+                        "End an operation after its current step, wherever it runs")
                 .arguments("OPERATION")
                 .example("belt op cancel 3", "as belt op ls lists it")
                 .example("belt op cancel service/web", "rolls the update of web back")

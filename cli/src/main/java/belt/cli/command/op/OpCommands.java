@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Commands about operations in the cluster.
 ///
-/// @param runner goes on with one
+/// @param runner continues one
 public record OpCommands(CommandRunner runner) implements Catalog {
     @Override
     public List<String> names() {

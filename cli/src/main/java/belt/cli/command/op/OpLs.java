@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class OpLs implements Command {
     @Override
     public Spec spec() {
-        return Spec.of(Spec.Group.OBSERVE, "op ls", "List long changes, whoever makes them")
+        return Spec.of(Spec.Group.OBSERVE, "op ls", "List operations, whoever makes them")
                 .example("belt op ls", "upgrades, restarts, updates of services, a new CA")
-                .example("belt op attach 3", "follows one, or goes on with it")
+                .example("belt op attach 3", "follows one, or continues it")
                 .note(
                         "An operation is interrupted once the belt that makes it was not heard of for a minute. Ended ones are"
                                 + " listed for an hour.")

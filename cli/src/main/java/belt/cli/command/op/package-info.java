@@ -1,4 +1,4 @@
-/// Commands about long changes of a cluster.
+/// Commands about operations of a cluster.
 @NullMarked
 package belt.cli.command.op;
 

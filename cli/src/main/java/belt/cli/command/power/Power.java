@@ -6,7 +6,7 @@ import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
-import belt.cli.command.op.LongChange;
+import belt.cli.command.op.RecordedOperation;
 import belt.cli.output.Result;
 import belt.core.Outcome;
 import belt.operations.api.NodeSelection;
@@ -118,10 +118,11 @@ final class Power implements Command {
                             };
                     if (change == PowerChange.STOP
                             && managers.lossWithout(names(machines)).isPresent()) {
-                        LongChange.runUnrecorded(
+                        RecordedOperation.runUnrecorded(
                                 call, clusterContext, call.again(), change.word(), work);
                     } else {
-                        LongChange.run(call, clusterContext, call.again(), change.word(), work);
+                        RecordedOperation.run(
+                                call, clusterContext, call.again(), change.word(), work);
                     }
                 });
     }

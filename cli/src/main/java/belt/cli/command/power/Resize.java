@@ -5,7 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Spec;
-import belt.cli.command.op.LongChange;
+import belt.cli.command.op.RecordedOperation;
 import belt.core.Words;
 import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
@@ -58,7 +58,7 @@ final class Resize implements Command {
                             .requireNoBlocker(call.invocation(), clusterContext.provider());
                     confirm(call, clusterContext, plan);
                     ResizeOrder order = confirmedOrder(call, clusterContext, plan);
-                    LongChange.run(
+                    RecordedOperation.run(
                             call,
                             clusterContext,
                             call.again(),

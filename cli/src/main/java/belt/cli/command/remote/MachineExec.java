@@ -34,7 +34,7 @@ public final class MachineExec {
     public static final Opt<Boolean> EACH =
             Opt.flag("--each").help("print lines as they come, each with its machine's name");
 
-    private static final Duration LONGEST = Duration.ofDays(7);
+    private static final Duration MAX_DURATION = Duration.ofDays(7);
 
     private final Call call;
     private final ClusterState cluster;
@@ -55,7 +55,7 @@ public final class MachineExec {
             return many(List.of(machine), script, asRoot);
         }
         var io = call.io();
-        Duration longest = call.given(Globals.TIMEOUT) ? call.get(Globals.TIMEOUT) : LONGEST;
+        Duration longest = call.given(Globals.TIMEOUT) ? call.get(Globals.TIMEOUT) : MAX_DURATION;
         RemoteCommand command = command(script, asRoot, longest);
         try (var _ = call.interrupts().remoteCommand();
                 SshSession session = client(List.of(machine)).connect(login.target(machine));
@@ -162,7 +162,7 @@ public final class MachineExec {
         return result.untouched();
     }
 
-    /// Only a person needs to see that it goes on.
+    /// Only a person needs to see that it continues.
     private Progress progress() {
         return call.io().terminals().err() ? call.progress("exec") : Progress.NONE;
     }

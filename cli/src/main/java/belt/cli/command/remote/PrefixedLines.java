@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 /// same.
 final class PrefixedLines extends OutputStream {
     /// A longer line is cut into several.
-    private static final int LONGEST = 64 * 1024;
+    private static final int MAX_LENGTH = 64 * 1024;
 
     private final byte[] prefix;
     private final PrintStream to;
@@ -28,7 +28,7 @@ final class PrefixedLines extends OutputStream {
     @Override
     public synchronized void write(int b) {
         line.write(b);
-        if (b == '\n' || line.size() >= LONGEST) {
+        if (b == '\n' || line.size() >= MAX_LENGTH) {
             print();
         }
     }

@@ -7,7 +7,7 @@ import belt.operations.api.Apis;
 import belt.operations.service.Convergence;
 import java.util.List;
 
-/// Shows how far services are until they have converged. Ctrl-C ends the waiting, and the cluster goes on.
+/// Shows how far services are until they have converged. Ctrl-C ends the waiting, and the cluster continues.
 ///
 /// @param call the command
 /// @param apis finds a manager for every poll

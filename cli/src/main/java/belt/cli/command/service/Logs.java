@@ -22,7 +22,7 @@ import java.util.Optional;
 final class Logs implements Command {
     private final String name;
     private final Opt<Boolean> follow =
-            Opt.flag("-f, --follow").help("go on with what is printed next");
+            Opt.flag("-f, --follow").help("continue with what is printed next");
     private final Opt<String> tail =
             Opt.text("--tail", "N").orElse("all").help("only the last lines of each task");
     private final Opt<Boolean> raw = Opt.flag("--raw").help("without the task's name in front");

@@ -19,7 +19,7 @@ import java.util.List;
 
 /// A node's own log: from its API, or over SSH where `beltd` does not answer, which is when the log is needed most.
 final class UnitLog {
-    private static final Duration LONGEST = Duration.ofDays(7);
+    private static final Duration TIMEOUT = Duration.ofDays(7);
 
     private final Call call;
     private final String unit;
@@ -71,7 +71,7 @@ final class UnitLog {
             return session.run(
                             RemoteCommand.of(script())
                                     .root()
-                                    .within(LONGEST)
+                                    .within(TIMEOUT)
                                     .writing(call.io().out(), call.io().err()))
                     .exitCode();
         }

@@ -12,7 +12,7 @@ import java.util.List;
 
 /// Which compose files a command reads.
 final class ComposeOptions {
-    private static final List<String> USUAL =
+    private static final List<String> DEFAULT_FILES =
             List.of("compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml");
 
     final Opt<List<String>> files =
@@ -41,7 +41,7 @@ final class ComposeOptions {
                     .toList();
         }
         Path folder = call.io().directory();
-        return USUAL.stream()
+        return DEFAULT_FILES.stream()
                 .filter(name -> Files.isRegularFile(folder.resolve(name)))
                 .findFirst()
                 .map(List::of)
@@ -49,6 +49,6 @@ final class ComposeOptions {
                         new BeltException.InvalidInput(
                                         FileProblem.UNREADABLE,
                                         "no compose file is here, and none is given with -c")
-                                .withDetail("looked for " + String.join(", ", USUAL)));
+                                .withDetail("looked for " + String.join(", ", DEFAULT_FILES)));
     }
 }

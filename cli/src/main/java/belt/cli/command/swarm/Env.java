@@ -61,7 +61,7 @@ final class Env implements Command {
                 call.out()
                         .warn(
                                 machine.name()
-                                        + " has no certificate for its API yet: belt machine provision "
+                                        + " has no certificate for its API yet: belt repair "
                                         + machine.name());
             }
             Map<String, String> variables = DockerCli.variables(call, cluster, machine);

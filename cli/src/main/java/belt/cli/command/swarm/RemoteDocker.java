@@ -20,7 +20,7 @@ import java.util.List;
 
 /// The docker CLI of a node, over SSH, against the node's own socket: for operators without a docker CLI.
 final class RemoteDocker {
-    private static final Duration LONGEST = Duration.ofDays(7);
+    private static final Duration TIMEOUT = Duration.ofDays(7);
     private static final int NO_SUCH_PROGRAM = 127;
 
     private final Call call;
@@ -69,6 +69,6 @@ final class RemoteDocker {
     private static RemoteCommand command(List<String> words) {
         String line =
                 "DOCKER_HOST=unix:///run/belt/docker.sock exec docker " + ShellWords.join(words);
-        return RemoteCommand.of(line).within(LONGEST);
+        return RemoteCommand.of(line).within(TIMEOUT);
     }
 }

@@ -7,7 +7,7 @@ import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
-import belt.cli.command.op.LongChange;
+import belt.cli.command.op.RecordedOperation;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Words;
@@ -166,13 +166,13 @@ final class Upgrade implements Command {
                 .checking(plan.managers()::requireQuorum)
                 .showing(call.out()::applied)
                 .noting(() -> note(call, plan))
-                .unlessUnchanged(() -> LongChange.nothingToDo(call, clusterContext, again))
+                .unlessUnchanged(() -> RecordedOperation.nothingToDo(call, clusterContext, again))
                 .run(() -> {
                     HostRequirements.of(clusterContext.provider())
                             .requireNoBlocker(invocation, clusterContext.provider());
                     confirmRisks(call, plan);
                     confirm(call, clusterContext.cluster().name(), plan);
-                    LongChange.run(
+                    RecordedOperation.run(
                             call,
                             clusterContext,
                             again,

@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// beltd finds it again.
 final class ContainerController implements Controller, ContainerWatch.Watcher {
     /// Characters of a failed health check's output that are shown.
-    private static final int LONGEST_CHECK = 200;
+    private static final int MAX_CHECK = 200;
 
-    private static final Duration USUAL_GRACE = Duration.ofSeconds(10);
+    private static final Duration DEFAULT_GRACE = Duration.ofSeconds(10);
 
     private final TaskWork work;
     private final ContainerPlan plan;
@@ -238,8 +238,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
                         .filter(line -> !line.isBlank())
                         .findFirst()
                         .map(String::strip)
-                        .map(line ->
-                                ": " + line.substring(0, Math.min(line.length(), LONGEST_CHECK)))
+                        .map(line -> ": " + line.substring(0, Math.min(line.length(), MAX_CHECK)))
                         .orElse("");
         return new Exit(
                 code,
@@ -280,7 +279,7 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
             return observe(state.get());
         }
         Duration grace = work.spec().task().container().stopGracePeriod();
-        engine.stop(state.get().id(), grace == null ? USUAL_GRACE : grace);
+        engine.stop(state.get().id(), grace == null ? DEFAULT_GRACE : grace);
         return engine.find(work.name()).map(this::observe).orElse(Observation.NONE);
     }
 

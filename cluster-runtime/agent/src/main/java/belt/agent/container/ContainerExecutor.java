@@ -66,7 +66,7 @@ public final class ContainerExecutor implements Executor, AutoCloseable {
         }
     }
 
-    /// Stops watching; the containers go on.
+    /// Stops watching; the containers continue.
     @Override
     public void close() {
         watch.close();

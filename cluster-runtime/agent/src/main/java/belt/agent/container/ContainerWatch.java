@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 final class ContainerWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerWatch.class);
     private static final int MAX_PARALLEL = 8;
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(1);
 
     /// Receives a container's state.
     interface Watcher {
@@ -86,7 +86,7 @@ final class ContainerWatch implements AutoCloseable {
 
     /// Runs work once the engine may respond again.
     void later(Runnable work) {
-        timer.after(LOOK_AGAIN, work);
+        timer.after(RECHECK_INTERVAL, work);
     }
 
     private void look(String id) {
@@ -124,7 +124,7 @@ final class ContainerWatch implements AutoCloseable {
             } catch (BeltException e) {
                 LOG.debug(
                         "inspecting container {} failed, retrying in 1 s: {}", id, e.getMessage());
-                timer.after(LOOK_AGAIN, () -> look(id));
+                timer.after(RECHECK_INTERVAL, () -> look(id));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;

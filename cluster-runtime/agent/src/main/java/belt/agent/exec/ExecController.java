@@ -30,10 +30,10 @@ import org.slf4j.LoggerFactory;
 /// Runs one task as a process. All state that must survive a restart of beltd is in the task's folder and the kernel.
 final class ExecController implements Controller, ExecWatch.Watched {
     private static final Logger LOG = LoggerFactory.getLogger(ExecController.class);
-    private static final Duration USUAL_GRACE = Duration.ofSeconds(10);
+    private static final Duration DEFAULT_GRACE = Duration.ofSeconds(10);
     private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration LOOK = Duration.ofMillis(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     private final TaskWork work;
     private final ExecFolder folder;
@@ -82,7 +82,7 @@ final class ExecController implements Controller, ExecWatch.Watched {
         }
         // a process that lives is on its way, however slow the machine; a stop interrupts this
         while (!folder.reachedProgram() && folder.process().isPresent()) {
-            Deadline.in(LOOK).pause(LOOK);
+            Deadline.in(POLL_INTERVAL).pause(POLL_INTERVAL);
         }
         watch.watch(this);
         return observe(0);
@@ -122,7 +122,7 @@ final class ExecController implements Controller, ExecWatch.Watched {
                     "the process of " + work.name() + " cannot be started",
                     e);
         }
-        boolean noted = Deadline.in(START_TIMEOUT).await(LOOK, folder::started);
+        boolean noted = Deadline.in(START_TIMEOUT).await(POLL_INTERVAL, folder::started);
         if (status != 0 || !noted) {
             throw new BeltException.OperationFailed(
                     AgentProblem.EXEC_START,
@@ -193,8 +193,8 @@ final class ExecController implements Controller, ExecWatch.Watched {
             Duration grace = work.spec().task().container().stopGracePeriod();
             int signal = Signal.number(work.spec().task().container().stopSignal());
             program().ifPresent(program -> program.signal(signal));
-            Deadline.in(grace == null ? USUAL_GRACE : grace)
-                    .await(LOOK, () -> folder.exitCode().isPresent());
+            Deadline.in(grace == null ? DEFAULT_GRACE : grace)
+                    .await(POLL_INTERVAL, () -> folder.exitCode().isPresent());
         }
         killAll();
         network.leave(work.id().value());
@@ -208,7 +208,7 @@ final class ExecController implements Controller, ExecWatch.Watched {
         } else {
             top.ifPresent(process -> process.signal(Signal.KILL)); // --kill-child kills the rest
         }
-        Deadline.in(KILL_TIMEOUT).await(LOOK, () -> folder.process().isEmpty());
+        Deadline.in(KILL_TIMEOUT).await(POLL_INTERVAL, () -> folder.process().isEmpty());
     }
 
     @Override

@@ -14,7 +14,7 @@ import java.util.Optional;
 /// blocks on beltd and loses nothing while beltd is down. Not thread-safe.
 final class LogPump {
     private static final int CHUNK = 256 * 1024;
-    private static final int LONGEST_LINE = 16 * 1024;
+    private static final int MAX_LINE = 16 * 1024;
     private static final long TRUNCATE_AT = 4L << 20;
 
     private final TaskLog log;
@@ -87,7 +87,7 @@ final class LogPump {
         int start = 0;
         for (int i = 0; i < bytes.length; i++) {
             boolean newline = bytes[i] == '\n';
-            if (newline || i + 1 - start >= LONGEST_LINE) {
+            if (newline || i + 1 - start >= MAX_LINE) {
                 int end = newline ? i : i + 1;
                 add(entries, raw, newline, i + 1, Arrays.copyOfRange(bytes, start, end));
                 start = i + 1;

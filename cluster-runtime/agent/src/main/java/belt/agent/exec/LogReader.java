@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 
 /// Reads a process's log across its rotation.
 final class LogReader {
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration A_WHILE = Duration.ofMinutes(1);
 
     private final TaskLog log;
@@ -48,7 +48,9 @@ final class LogReader {
     private boolean awaitFile(LogQuery query) throws InterruptedException {
         while (query.follow() && !Files.exists(log.current())) {
             if (Deadline.in(A_WHILE)
-                    .await(LOOK, () -> Files.exists(log.current()) || ended.getAsBoolean())) {
+                    .await(
+                            POLL_INTERVAL,
+                            () -> Files.exists(log.current()) || ended.getAsBoolean())) {
                 break;
             }
         }
@@ -96,7 +98,8 @@ final class LogReader {
     private void pause(Path file) throws InterruptedException, IOException {
         long size = Files.size(file);
         Object key = fileKey(file);
-        Deadline.in(A_WHILE).await(LOOK, () -> changed(file, size, key) || ended.getAsBoolean());
+        Deadline.in(A_WHILE)
+                .await(POLL_INTERVAL, () -> changed(file, size, key) || ended.getAsBoolean());
     }
 
     private static boolean changed(Path file, long size, Object key) {

@@ -19,7 +19,7 @@ final class TaskLog {
     static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSSSS'Z'")
                     .withZone(ZoneOffset.UTC);
-    private static final long LONGEST_BYTES = 10L << 20;
+    private static final long MAX_BYTES = 10L << 20;
 
     private final Path folder;
 
@@ -37,7 +37,7 @@ final class TaskLog {
 
     /// Appends whole entries.
     void append(byte[] entries) throws IOException {
-        if (Files.exists(current()) && Files.size(current()) > LONGEST_BYTES) {
+        if (Files.exists(current()) && Files.size(current()) > MAX_BYTES) {
             Files.move(
                     current(),
                     previous(),

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /// from the published port.
 final class UdpListener implements Listener {
     private static final Logger LOG = LoggerFactory.getLogger(UdpListener.class);
-    private static final int LARGEST = 65_535;
+    private static final int MAX_DATAGRAM_BYTES = 65_535;
     private static final int MAX_FLOWS = 4_096;
 
     /// Half the time for which the kernel's connection tracking keeps an answered UDP flow.
@@ -43,7 +43,7 @@ final class UdpListener implements Listener {
     }
 
     private void receive(DatagramSocket from) {
-        byte[] buffer = new byte[LARGEST];
+        byte[] buffer = new byte[MAX_DATAGRAM_BYTES];
         while (!from.isClosed()) {
             var packet = new DatagramPacket(buffer, buffer.length);
             try {
@@ -87,7 +87,7 @@ final class UdpListener implements Listener {
 
     private void answer(
             DatagramSocket flow, Backend backend, DatagramSocket from, SocketAddress client) {
-        byte[] buffer = new byte[LARGEST];
+        byte[] buffer = new byte[MAX_DATAGRAM_BYTES];
         try (flow) {
             while (!from.isClosed()) {
                 var packet = new DatagramPacket(buffer, buffer.length);

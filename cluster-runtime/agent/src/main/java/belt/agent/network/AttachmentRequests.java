@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 /// Requests attachments of this node's own containers to attachable networks. Requests wait for the next leader.
 public final class AttachmentRequests {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final Predicate<Message> sender;
     private final AtomicLong numbers = new AtomicLong();
@@ -70,7 +70,7 @@ public final class AttachmentRequests {
             if (reply.isPresent()) {
                 return accepted(reply.get());
             }
-        } while (deadline.pause(LOOK));
+        } while (deadline.pause(POLL_INTERVAL));
         throw away("no manager answered within " + TIMEOUT.toSeconds() + " s");
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// round includes only one of those that did not respond last time, so that a node soon reaches a live manager, however
 /// many are down. Not thread-safe.
 final class ManagerList {
-    private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_DOUBLINGS = 3;
 
     private final RandomGenerator random;
@@ -78,9 +78,9 @@ final class ManagerList {
     Duration timeout(ManagerAddress manager) {
         int timedOut = timeouts.getOrDefault(manager, 0);
         if (isPreferred(manager) || all.size() == 1 || timeouts.keySet().containsAll(all)) {
-            return SHORTEST_TIMEOUT.multipliedBy(2L << Math.min(timedOut, MAX_DOUBLINGS));
+            return MIN_TIMEOUT.multipliedBy(2L << Math.min(timedOut, MAX_DOUBLINGS));
         }
-        return SHORTEST_TIMEOUT.multipliedBy(timedOut > 0 && anyAnswers() ? 1 : 2);
+        return MIN_TIMEOUT.multipliedBy(timedOut > 0 && anyAnswers() ? 1 : 2);
     }
 
     void timedOut(ManagerAddress manager) {

@@ -6,7 +6,7 @@ import java.util.concurrent.Semaphore;
 /// 4 at once, 13.9 s at 8, 10.9 s at 16; more than 16 gains nothing.
 public final class StartLimiter {
     /// The limit at which a node's engine performs best.
-    public static final int USUAL = 16;
+    public static final int DEFAULT_LIMIT = 16;
 
     private final Semaphore permits;
 

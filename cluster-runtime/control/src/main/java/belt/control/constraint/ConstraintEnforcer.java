@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// It changes the observed state, not the desired one: the orchestrator replaces a rejected task like any other.
 public final class ConstraintEnforcer implements ControlLoop {
     /// A changed node is checked again after this time: a placement on it may have been pending.
-    private static final Duration SECOND_LOOK = Duration.ofSeconds(5);
+    private static final Duration RECHECK_DELAY = Duration.ofSeconds(5);
 
     private static final String MESSAGE = "task rejected by constraint enforcer";
     private static final String ERROR = "assigned node no longer meets constraints";
@@ -73,7 +73,7 @@ public final class ConstraintEnforcer implements ControlLoop {
                     && after != null
                     && (before == null || differs(before, after))) {
                 changed.add(after.id());
-                again.add(new Again(clock.instant().plus(SECOND_LOOK), after.id()));
+                again.add(new Again(clock.instant().plus(RECHECK_DELAY), after.id()));
             }
         }
     }

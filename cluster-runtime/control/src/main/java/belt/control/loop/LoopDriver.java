@@ -21,7 +21,7 @@ public final class LoopDriver implements AutoCloseable {
     static final Duration PAUSE = Duration.ofMillis(500);
 
     /// Timers are checked this often even without changes, in case the clock was set.
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
     private final ControlLoop loop;
     private final Outbox outbox;
@@ -121,7 +121,7 @@ public final class LoopDriver implements AutoCloseable {
         if (left.isNegative()) {
             return Duration.ZERO;
         }
-        Duration capped = left.compareTo(LONGEST_WAIT) < 0 ? left : LONGEST_WAIT;
+        Duration capped = left.compareTo(MAX_WAIT) < 0 ? left : MAX_WAIT;
         return capped.compareTo(timeout) < 0 ? capped : timeout;
     }
 

@@ -27,7 +27,7 @@ final class Commit {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /// The specs of a larger change are not kept in the history, which every manager holds in memory.
-    private static final int LARGEST_EDIT = 1 << 16;
+    private static final int MAX_EDIT = 1 << 16;
 
     private final Proposer proposer;
     private final @Nullable Store store;
@@ -78,7 +78,7 @@ final class Commit {
         }
         var all = new ArrayList<>(actions);
         Action whole = record(author.get(), edit.get());
-        boolean fits = EntryCodec.size(List.of(whole)) <= LARGEST_EDIT;
+        boolean fits = EntryCodec.size(List.of(whole)) <= MAX_EDIT;
         all.add(fits ? whole : record(author.get(), Edits.withoutSpecs(edit.get())));
         return all;
     }

@@ -96,7 +96,7 @@ final class Edits {
                 spec.name(), without("belt.", spec.labels()), spec.role(), spec.availability());
     }
 
-    /// Without the records of belt's long changes, and without the address for figures, which may have a password.
+    /// Without the records of belt's operations, and without the address for metrics, which may have a password.
     private static ClusterSpec shown(ClusterSpec spec) {
         return spec.withLabels(without("belt.", spec.labels()));
     }

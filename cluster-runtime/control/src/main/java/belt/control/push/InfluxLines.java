@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/// The cluster's figures in InfluxDB's line protocol. Series, tags and fields are those of Swarm2k's Telegraf, so that
+/// The cluster's metrics in InfluxDB's line protocol. Series, tags and fields are those of Swarm2k's Telegraf, so that
 /// its dashboards work.
 final class InfluxLines {
     private final StringBuilder text = new StringBuilder(4096);

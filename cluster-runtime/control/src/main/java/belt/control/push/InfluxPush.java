@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends the cluster's figures to the address in the cluster's label {@link #LABEL}, if it has one. Runs on the leader
+/// Sends the cluster's metrics to the address in the cluster's label {@link #LABEL}, if it has one. Runs on the leader
 /// only. Nothing is kept for a receiver that is away: it is tried less and less often.
 public final class InfluxPush implements AutoCloseable {
     /// `http://host:8086/write?db=telegraf`.
@@ -24,7 +24,7 @@ public final class InfluxPush implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(InfluxPush.class);
     private static final Duration PERIOD = Duration.ofSeconds(10);
-    private static final Duration LONGEST = Duration.ofMinutes(5);
+    private static final Duration MAX_INTERVAL = Duration.ofMinutes(5);
     private static final int CONNECT_MILLIS = 3000;
     private static final int ANSWER_MILLIS = 5000;
 
@@ -46,7 +46,7 @@ public final class InfluxPush implements AutoCloseable {
         this.store = store;
         this.clock = clock;
         this.period = period;
-        this.backoff = new Backoff(period.multipliedBy(2), LONGEST);
+        this.backoff = new Backoff(period.multipliedBy(2), MAX_INTERVAL);
         this.thread = Thread.ofVirtual().name("influx push").unstarted(this::work);
     }
 
@@ -61,7 +61,7 @@ public final class InfluxPush implements AutoCloseable {
                 pause = push() ? period : backoff.next();
             }
         } catch (InterruptedException _) {
-            LOG.debug("stopped sending figures");
+            LOG.debug("stopped sending metrics");
         }
     }
 
@@ -88,9 +88,9 @@ public final class InfluxPush implements AutoCloseable {
         if (!problem.equals(trouble)) {
             trouble = problem;
             if (problem.isEmpty()) {
-                LOG.info("sending the cluster's figures to InfluxDB");
+                LOG.info("sending the cluster's metrics to InfluxDB");
             } else {
-                LOG.warn("cannot send the cluster's figures to InfluxDB: {}", problem);
+                LOG.warn("cannot send the cluster's metrics to InfluxDB: {}", problem);
             }
         }
         if (problem.isEmpty()) {

@@ -1,4 +1,4 @@
-/// Sends the cluster's figures to a database.
+/// Sends the cluster's metrics to a database.
 @NullMarked
 package belt.control.push;
 

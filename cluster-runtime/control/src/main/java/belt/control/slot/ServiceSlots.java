@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceSlots {
     /// How many tasks of a service wait for a node at a time. A service with more gets them in portions: each is small
     /// in memory, and once it is in the log, no change of the leader repeats it.
-    public static final int MOST_WAITING = 20_000;
+    public static final int MAX_WAITING = 20_000;
 
     private final Map<SlotKey, Slot> slots = new LinkedHashMap<>();
     private Set<Slot> touched = new LinkedHashSet<>();
@@ -88,7 +88,7 @@ public final class ServiceSlots {
                         .flatMap(slot -> slot.tasks().stream())
                         .filter(task -> task.number() == 0)
                         .count();
-        long portion = Math.min(missing, Math.max(0, MOST_WAITING - waiting));
+        long portion = Math.min(missing, Math.max(0, MAX_WAITING - waiting));
         incomplete = portion < missing;
         return portion;
     }
@@ -98,7 +98,7 @@ public final class ServiceSlots {
     /// @return whether it is time for the next portion
     public boolean placed() {
         placed++;
-        boolean next = incomplete && placed >= MOST_WAITING / 2;
+        boolean next = incomplete && placed >= MAX_WAITING / 2;
         placed = next ? 0 : placed;
         return next;
     }

@@ -49,7 +49,7 @@ class DispatcherTest {
         }
     }
 
-    /// Packets may have been lost for a while only. The node then goes on with its stream, if that is still open, and
+    /// Packets may have been lost for a while only. The node then continues with its stream, if that is still open, and
     /// would stay down.
     @Test
     void aSilentNodeHasToConnectAgain() throws Exception {

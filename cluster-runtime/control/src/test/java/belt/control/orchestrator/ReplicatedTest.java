@@ -68,10 +68,10 @@ class ReplicatedTest {
 
     @Test
     void makesTheTasksOfAHugeServiceInPortions() {
-        long all = 2L * ServiceSlots.MOST_WAITING + 1;
+        long all = 2L * ServiceSlots.MAX_WAITING + 1;
         ServiceId web = cluster.create(Specs.replicated("web", all));
         cluster.loops().forEach(cluster::step);
-        assertThat(cluster.tasks(web)).hasSize(ServiceSlots.MOST_WAITING);
+        assertThat(cluster.tasks(web)).hasSize(ServiceSlots.MAX_WAITING);
 
         cluster.settle();
 

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class FuzzAttempts implements Runnable {
     private static final int CASES = 2_000;
     private static final Duration SHORT = Duration.ofMillis(250);
-    private static final long MOST_ALLOCATED = 64L << 20;
-    private static final long MOST_ALLOCATED_PER_BYTE = 4096;
+    private static final long MAX_ALLOCATED = 64L << 20;
+    private static final long MAX_ALLOCATED_PER_BYTE = 4096;
     private static final int SHOWN_BYTES = 500;
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -72,7 +72,7 @@ final class FuzzAttempts implements Runnable {
             }
         }
         long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
-        if (allocated > MOST_ALLOCATED + next.length * MOST_ALLOCATED_PER_BYTE) {
+        if (allocated > MAX_ALLOCATED + next.length * MAX_ALLOCATED_PER_BYTE) {
             throw failure("it allocates " + (allocated >> 20) + " MiB", null);
         }
         return accepted;

@@ -14,10 +14,10 @@ record Mutator(List<byte[]> samples, List<byte[]> words) {
     /// Bytes at the edges of what a length, a number or a character may be.
     private static final byte[] EDGES = {0, 1, 0x7F, (byte) 0x80, (byte) 0xFF, ' ', '\n', '"'};
 
-    private static final int MOST_BYTES = 1 << 18;
-    private static final int MOST_CHANGES = 4;
+    private static final int MAX_BYTES = 1 << 18;
+    private static final int MAX_CHANGES = 4;
     private static final int LONG_PIECE = 32;
-    private static final int MOST_DOUBLINGS = 16;
+    private static final int MAX_DOUBLINGS = 16;
 
     static Mutator of(List<byte[]> samples, List<String> words) {
         return new Mutator(
@@ -27,7 +27,7 @@ record Mutator(List<byte[]> samples, List<byte[]> words) {
 
     byte[] next(RandomGenerator random) {
         byte[] input = any(samples, random);
-        for (int change = random.nextInt(1, MOST_CHANGES + 1); change > 0; change--) {
+        for (int change = random.nextInt(1, MAX_CHANGES + 1); change > 0; change--) {
             int from = random.nextInt(input.length + 1);
             int to = Math.min(input.length, from + random.nextInt(LONG_PIECE));
             input =
@@ -81,9 +81,9 @@ record Mutator(List<byte[]> samples, List<byte[]> words) {
     /// Many copies of a part or a word: nesting, long lists, and whatever takes longer than its input grows.
     private byte[] repeated(byte[] input, int from, int to, RandomGenerator random) {
         byte[] part = random.nextBoolean() ? Arrays.copyOfRange(input, from, to) : word(random);
-        int times = 1 << random.nextInt(MOST_DOUBLINGS);
+        int times = 1 << random.nextInt(MAX_DOUBLINGS);
         var copies = new ByteArrayOutputStream();
-        for (int i = 0; i < times && copies.size() + input.length < MOST_BYTES; i++) {
+        for (int i = 0; i < times && copies.size() + input.length < MAX_BYTES; i++) {
             copies.writeBytes(part);
         }
         return replaced(input, from, from, copies.toByteArray());

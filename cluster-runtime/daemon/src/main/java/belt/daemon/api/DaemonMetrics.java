@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The daemon's own figures in `/metrics`. All are at hand: nothing is measured for a scrape.
+/// The daemon's own metrics in `/metrics`. All are at hand: nothing is measured for a scrape.
 ///
 /// @param node this node's roles
 /// @param engine the last description of the node's engine; without a version if there is none

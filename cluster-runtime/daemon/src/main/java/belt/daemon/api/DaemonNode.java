@@ -183,7 +183,7 @@ public final class DaemonNode implements LocalNode {
                 return node.init(request);
             }
             addresses.requireCurrent(request.advertiseAddress());
-            return node.goOnAlone();
+            return node.forceNewCluster();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BeltException.OperationFailed(

@@ -23,10 +23,10 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 public final class OwnAddresses {
     private static final String ADVERTISE = "advertise-addr";
     private static final String DATA_PATH = "data-path-addr";
-    private static final int USUAL_PORT = 2377;
+    private static final int DEFAULT_PORT = 2377;
 
     /// That of the largest jumbo frames; loopback claims more.
-    private static final int LARGEST_MTU = 9216;
+    private static final int MAX_MTU = 9216;
 
     /// This host's interfaces.
     public interface Interfaces {
@@ -118,7 +118,7 @@ public final class OwnAddresses {
 
     /// The MTU of the interface that has the data path; 0 if none has it.
     public int mtu() {
-        return Math.min(interfaces.mtu(choice.dataPath()), LARGEST_MTU);
+        return Math.min(interfaces.mtu(choice.dataPath()), MAX_MTU);
     }
 
     /// The configuration, with the current advertised address.
@@ -168,7 +168,7 @@ public final class OwnAddresses {
             throw unusable(
                     "data path",
                     dataPath,
-                    "is on no interface of this node: give it one of its own with --data-path-addr, or let belt machine provision choose");
+                    "is on no interface of this node: give it one of its own with --data-path-addr, or let belt repair choose");
         }
     }
 
@@ -200,7 +200,7 @@ public final class OwnAddresses {
         String port = port(text);
         if (port.isEmpty()
                 || port.equals(String.valueOf(configured.clusterPort()))
-                || (lenient && port.equals(String.valueOf(USUAL_PORT)))) {
+                || (lenient && port.equals(String.valueOf(DEFAULT_PORT)))) {
             return;
         }
         throw new InvalidInput(

@@ -24,9 +24,9 @@ import java.util.List;
 /// @param node the first node
 /// @param identity the first node's key and certificate
 public record ClusterBirth(Cluster cluster, Node node, NodeIdentity identity) {
-    private static final List<String> USUAL_POOL = List.of("10.0.0.0/8");
-    private static final int USUAL_SUBNET_SIZE = 24;
-    private static final int USUAL_DATA_PATH_PORT = 4789;
+    private static final List<String> DEFAULT_POOL = List.of("10.0.0.0/8");
+    private static final int DEFAULT_SUBNET_SIZE = 24;
+    private static final int DEFAULT_DATA_PATH_PORT = 4789;
 
     public static ClusterBirth of(
             LocalNode.InitRequest request,
@@ -51,13 +51,13 @@ public record ClusterBirth(Cluster cluster, Node node, NodeIdentity identity) {
                                 ca.rootPem(),
                                 ca.keyPem(),
                                 request.addressPool().isEmpty()
-                                        ? USUAL_POOL
+                                        ? DEFAULT_POOL
                                         : request.addressPool(),
                                 request.subnetSize() == 0
-                                        ? USUAL_SUBNET_SIZE
+                                        ? DEFAULT_SUBNET_SIZE
                                         : request.subnetSize(),
                                 request.dataPathPort() == 0
-                                        ? USUAL_DATA_PATH_PORT
+                                        ? DEFAULT_DATA_PATH_PORT
                                         : request.dataPathPort(),
                                 List.of())
                         .withLock(lock);

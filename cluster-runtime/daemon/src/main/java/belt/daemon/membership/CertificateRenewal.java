@@ -30,13 +30,13 @@ final class CertificateRenewal {
     /// The first pause after a failure; it doubles with each further one (SwarmKit `ca/renewer.go`).
     static final Duration FIRST_RETRY = Duration.ofSeconds(5);
 
-    static final Duration LONGEST_RETRY = Duration.ofHours(1);
+    static final Duration MAX_RETRY = Duration.ofHours(1);
 
     /// How long the leader may take to answer.
     static final Duration ANSWER = Duration.ofSeconds(10);
 
     /// The clock may be set while the timer runs.
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
+    private static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
     /// After a rotation of the CA, a certificate that also leads to the former root is kept for this long: machines
     /// that are about to join may know only that root, and their tickets are valid for half an hour.
@@ -52,7 +52,7 @@ final class CertificateRenewal {
     private final RandomGenerator random;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Backoff backoff = new Backoff(FIRST_RETRY, LONGEST_RETRY);
+    private final Backoff backoff = new Backoff(FIRST_RETRY, MAX_RETRY);
 
     /// The identity that {@link #due} belongs to.
     private @Nullable NodeIdentity planned;
@@ -204,7 +204,7 @@ final class CertificateRenewal {
             next.cancel();
         }
         Duration wait = Duration.between(clock.instant(), due);
-        next = timer.after(wait.compareTo(LONGEST_WAIT) < 0 ? wait : LONGEST_WAIT, this::check);
+        next = timer.after(wait.compareTo(MAX_WAIT) < 0 ? wait : MAX_WAIT, this::check);
     }
 
     /// @param half when half of its life is over

@@ -446,7 +446,7 @@ public final class ClusterNode implements AutoCloseable {
     /// @return this node's id
     /// @throws BeltException.Unreachable if this node is no manager
     /// @throws BeltException.Refused if the others are not lost
-    public NodeId goOnAlone() throws InterruptedException {
+    public NodeId forceNewCluster() throws InterruptedException {
         lock.lockInterruptibly();
         try {
             ManagerRole before =
@@ -454,7 +454,7 @@ public final class ClusterNode implements AutoCloseable {
                             .orElseThrow(() ->
                                     new BeltException.Unreachable(
                                             DaemonProblem.NOT_MANAGER,
-                                            "This node is not a swarm manager. Only a manager can go on alone."));
+                                            "This node is not a swarm manager. Only a manager can continue alone."));
             ForceNewCluster.requireLost(before);
             ForceNewCluster.goOn(nodeRoles);
             NodeId self = before.self();

@@ -29,7 +29,7 @@ public final class ForceNewCluster {
     /// Longer than an election.
     private static final Duration ELECTION = Duration.ofSeconds(5);
 
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private ForceNewCluster() {}
 
@@ -38,7 +38,7 @@ public final class ForceNewCluster {
         if (activeRole.raft().status().peers().isEmpty()) {
             return;
         }
-        Deadline.in(SILENCE).await(LOOK, () -> activeRole.raft().leader().isEmpty());
+        Deadline.in(SILENCE).await(POLL_INTERVAL, () -> activeRole.raft().leader().isEmpty());
         // the time grows while elections fail among managers that are there
         RaftNode raft = activeRole.raft();
         Duration waited = Duration.ZERO;

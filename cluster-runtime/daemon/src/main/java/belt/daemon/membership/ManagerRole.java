@@ -118,7 +118,7 @@ public final class ManagerRole implements AutoCloseable {
                                     identity,
                                     clock),
                             port,
-                            BundleShelf.of(config, store, clock));
+                            BundleCache.of(config, store, clock));
         } catch (BeltException e) {
             raft.close();
             throw e;

@@ -46,7 +46,7 @@ final class NeighbourBundles implements AutoCloseable {
             Supplier<NodeIdentity> identity,
             EventLoops loops,
             InstantSource clock) {
-        Path folder = BundleShelf.folder(config);
+        Path folder = BundleCache.folder(config);
         if (files(folder).isEmpty()) {
             return Optional.empty();
         }
@@ -61,7 +61,7 @@ final class NeighbourBundles implements AutoCloseable {
                                     settings,
                                     new NoStreams(),
                                     request ->
-                                            BundleShelf.file(folder, request.path())
+                                            BundleCache.file(folder, request.path())
                                                     .map(Downloads.LocalFile::new)));
             Thread.ofVirtual().name("bundle-expiry").start(() -> neighbours.expire(folder));
             return Optional.of(neighbours);

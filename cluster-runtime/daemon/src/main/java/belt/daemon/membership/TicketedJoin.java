@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 public final class TicketedJoin implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TicketedJoin.class);
     private static final Duration FIRST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofSeconds(30);
+    private static final Duration MAX_INTERVAL = Duration.ofSeconds(30);
 
     private final DaemonConfig config;
     private final ClusterNode node;
@@ -50,7 +50,7 @@ public final class TicketedJoin implements AutoCloseable {
     }
 
     private void run(JoinOrder wanted) {
-        var backoff = new Backoff(FIRST, LONGEST);
+        var backoff = new Backoff(FIRST, MAX_INTERVAL);
         LOG.info("joining the cluster of {} with a ticket", String.join(", ", wanted.managers()));
         try {
             while (Files.exists(JoinOrder.file(config))) {

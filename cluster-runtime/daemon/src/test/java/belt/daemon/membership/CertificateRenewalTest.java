@@ -183,7 +183,7 @@ class CertificateRenewalTest {
             Duration least =
                     min(
                             CertificateRenewal.FIRST_RETRY.multipliedBy(1L << Math.min(i - 1, 20)),
-                            CertificateRenewal.LONGEST_RETRY);
+                            CertificateRenewal.MAX_RETRY);
             assertThat(Duration.between(requests.get(i - 1), requests.get(i)))
                     .isBetween(
                             least.plus(CertificateRenewal.ANSWER),
@@ -298,7 +298,7 @@ class CertificateRenewalTest {
                         Role.WORKER,
                         Secret.of("")));
         time.pass(Duration.ofDays(1));
-        assertThat(sent).as("the rotation goes on").hasSize(1);
+        assertThat(sent).as("the rotation continues").hasSize(1);
 
         identity.replace(identity.get().trusting(next.rootPem()));
 

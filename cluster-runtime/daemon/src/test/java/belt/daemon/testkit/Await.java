@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 
 /// Waits that follow progress: a slow machine makes them longer, and only a cluster that stands still fails them.
 public final class Await {
-    private static final Duration LOOK = Duration.ofMillis(10);
-    private static final Duration LONGEST_LOOK = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration STANDSTILL = Duration.ofSeconds(40);
 
     /// For what changes for ever, as the tasks of a service that always fails.
@@ -36,7 +36,7 @@ public final class Await {
             String what, Supplier<T> look, Predicate<? super T> wanted, Duration standstill) {
         Deadline limit = Deadline.in(LIMIT);
         Deadline patience = Deadline.in(standstill);
-        Duration pause = LOOK;
+        Duration pause = POLL_INTERVAL;
         String last = "";
         while (true) {
             String seen;
@@ -52,9 +52,9 @@ public final class Await {
             if (!seen.equals(last)) {
                 last = seen;
                 patience = Deadline.in(standstill);
-                pause = LOOK;
-            } else if (pause.compareTo(LONGEST_LOOK) < 0) {
-                pause = pause.plus(LOOK); // looking takes the CPU from the cluster
+                pause = POLL_INTERVAL;
+            } else if (pause.compareTo(MAX_POLL_INTERVAL) < 0) {
+                pause = pause.plus(POLL_INTERVAL); // looking takes the CPU from the cluster
             }
             try {
                 if (limit.passed() || !patience.pause(pause)) {

@@ -49,7 +49,7 @@ public final class FakeTasks {
                     .getFirst();
         }
 
-        /// Ends it; tasks that it holds go on.
+        /// Ends it; tasks that it holds continue.
         public void lift() {
             rules.remove(this);
             lifted.countDown();

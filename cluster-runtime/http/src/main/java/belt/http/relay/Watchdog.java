@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 /// Closes a connection to a server whose answer is no longer expected. A leader that is cut off sends no reset, so a read
 /// would wait until TCP gives up.
 final class Watchdog implements AutoCloseable {
-    private static final Duration LOOK = Duration.ofMillis(250);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     /// A leader that hands over still answers the requests that it has.
     private static final Duration GRACE = Duration.ofSeconds(2);
@@ -23,7 +23,7 @@ final class Watchdog implements AutoCloseable {
     private static void watch(Upstream upstream, BooleanSupplier expected) {
         try {
             Deadline end = Deadline.in(GRACE);
-            while (end.pause(LOOK)) {
+            while (end.pause(POLL_INTERVAL)) {
                 if (expected.getAsBoolean()) {
                     end = Deadline.in(GRACE);
                 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// One lock guards the state; the action and all I/O except a non-blocking read run without it.
 final class ClientWatch implements Callback {
-    private static final long FIRST_LOOK_MILLIS = 250;
+    private static final long FIRST_POLL_MILLIS = 250;
     private static final int READ_AHEAD_BYTES = 16_384;
 
     private final Connection connection;
@@ -37,7 +37,7 @@ final class ClientWatch implements Callback {
         this.firstLook =
                 request.getComponents()
                         .getScheduler()
-                        .schedule(this::arm, FIRST_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                        .schedule(this::arm, FIRST_POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /// Starts watching; the request's body must have been read to its end.

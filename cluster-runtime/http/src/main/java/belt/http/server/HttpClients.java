@@ -18,7 +18,7 @@ final class HttpClients extends HttpConnectionFactory {
     private static final HttpField HOST = new HostPortHttpField("docker");
 
     /// A connection keeps the buffer of its longest head.
-    private static final int USUAL_HEAD_BYTES = 16 << 10;
+    private static final int DEFAULT_HEAD_BYTES = 16 << 10;
 
     private final Semaphore longHeads;
 
@@ -49,7 +49,7 @@ final class HttpClients extends HttpConnectionFactory {
         }
 
         private void limitHead() {
-            if (getParser().getHeaderLength() <= USUAL_HEAD_BYTES || hasPermit.get()) {
+            if (getParser().getHeaderLength() <= DEFAULT_HEAD_BYTES || hasPermit.get()) {
                 return;
             }
             if (!longHeads.tryAcquire()) {

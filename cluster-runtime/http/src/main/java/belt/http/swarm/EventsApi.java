@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 
 /// `GET /events`: the cluster's, on every manager, merged with the engine's.
 final class EventsApi {
-    private static final Duration LOOK_AT_CLOCK = Duration.ofSeconds(1);
+    private static final Duration CLOCK_POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final LocalNode local;
     private final Engine engine;
@@ -109,7 +109,7 @@ final class EventsApi {
                 }
             }
             while (until.isEmpty() || clock.instant().isBefore(until.get())) {
-                List<Change> changes = watch.next(LOOK_AT_CLOCK);
+                List<Change> changes = watch.next(CLOCK_POLL_INTERVAL);
                 if (changes == null) {
                     return;
                 }

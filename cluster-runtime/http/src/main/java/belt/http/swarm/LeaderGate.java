@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// otherwise refused with Docker's error text. While managers elect a leader, requests wait for it; after a timeout
 /// further ones are refused at once, until there is a leader again (swarm-semantics §6.2).
 public final class LeaderGate {
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final String NOT_MANAGER = "This node is not a swarm manager. ";
 
     static final String NOT_MEMBER =
@@ -117,7 +117,7 @@ public final class LeaderGate {
         boolean pause() throws InterruptedException {
             return !hopeless
                     && Deadline.in(forwarder.timeout().minusNanos(System.nanoTime() - begunNanos))
-                            .pause(LOOK);
+                            .pause(POLL_INTERVAL);
         }
     }
 

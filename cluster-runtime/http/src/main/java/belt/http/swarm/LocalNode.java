@@ -173,7 +173,7 @@ public interface LocalNode {
     /// @param addresses `host:port`
     default void suggestManagers(List<String> addresses) {}
 
-    /// Writes the daemon's own figures for `/metrics`.
+    /// Writes the daemon's own metrics for `/metrics`.
     default void measure(MetricsText text) {}
 
     /// The state of the replicated log on this node, for `GET /belt/v1/raft`; `{}` on workers.

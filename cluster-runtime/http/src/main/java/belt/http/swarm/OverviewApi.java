@@ -107,7 +107,7 @@ final class OverviewApi {
         return new Rows(nodes, services);
     }
 
-    /// How many tasks run with the present spec; counted only while an update goes on.
+    /// How many tasks run with the present spec; counted only while an update continues.
     private static long updated(View view, Service service, ClusterControl control) {
         UpdateStatus update = service.updateStatus();
         if (update == null || update.completedAt() != null) {

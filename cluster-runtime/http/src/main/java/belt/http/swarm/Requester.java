@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// Finds out who asked for a change, and with which command, for the cluster's history.
 final class Requester {
     private static final String MANAGER = "swarm-manager";
-    private static final int LONGEST = 200;
+    private static final int MAX_LENGTH = 200;
 
     private Requester() {}
 
@@ -54,6 +54,6 @@ final class Requester {
     }
 
     private static String cut(String text) {
-        return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
+        return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…";
     }
 }

@@ -80,7 +80,7 @@ public final class SwarmRoutes {
     }
 
     /// Work beside the requests, each for a thread of its own until that is interrupted: releases the addresses of removed
-    /// containers, samples the cluster's figures, and keeps its latest events.
+    /// containers, samples the cluster's metrics, and keeps its latest events.
     public List<Runnable> background() {
         return List.of(attachments, trend, events);
     }

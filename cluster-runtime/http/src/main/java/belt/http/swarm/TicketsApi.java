@@ -22,7 +22,7 @@ import java.util.Optional;
 /// creator keeps the text.
 final class TicketsApi {
     /// A ticket is for machines that are being created, not for long-term use.
-    private static final Duration LONGEST = Duration.ofHours(24);
+    private static final Duration MAX_VALIDITY = Duration.ofHours(24);
 
     private static final int MAX_NAMES = 1000;
 
@@ -54,9 +54,12 @@ final class TicketsApi {
                     "a ticket is for 1 to " + MAX_NAMES + " machines, not " + names.size());
         }
         long seconds = body.number("Seconds");
-        if (seconds < 1 || seconds > LONGEST.toSeconds()) {
+        if (seconds < 1 || seconds > MAX_VALIDITY.toSeconds()) {
             throw ApiError.badRequest(
-                    "a ticket is valid for 1 to " + LONGEST.toSeconds() + " s, not " + seconds);
+                    "a ticket is valid for 1 to "
+                            + MAX_VALIDITY.toSeconds()
+                            + " s, not "
+                            + seconds);
         }
         leading.control()
                 .putTicket(

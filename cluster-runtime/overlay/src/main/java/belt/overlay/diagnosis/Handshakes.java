@@ -30,7 +30,7 @@ record Handshakes(String from, List<Target> targets) {
     private static final int MAX_ROUNDS = 60;
 
     private static final int MIN_ROUNDS = 12;
-    private static final int USUAL_PACKETS = 360;
+    private static final int DEFAULT_PACKETS = 360;
 
     /// For the answers to the last packets.
     private static final Duration WAY_BACK = Duration.ofSeconds(1);
@@ -44,7 +44,7 @@ record Handshakes(String from, List<Target> targets) {
             return List.of();
         }
         Deadline end = Deadline.in(window);
-        int rounds = Math.clamp(USUAL_PACKETS / targets.size(), MIN_ROUNDS, MAX_ROUNDS);
+        int rounds = Math.clamp(DEFAULT_PACKETS / targets.size(), MIN_ROUNDS, MAX_ROUNDS);
         Duration pause =
                 (window.compareTo(WAY_BACK) > 0 ? window.minus(WAY_BACK) : window)
                         .dividedBy(rounds);

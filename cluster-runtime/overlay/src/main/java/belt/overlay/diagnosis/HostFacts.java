@@ -59,7 +59,7 @@ public record HostFacts(
     /// @param route the range that the node reaches elsewhere
     public record Overlap(String network, String subnet, String route) {}
 
-    private static final int USUAL_PORT = 4789;
+    private static final int DEFAULT_PORT = 4789;
 
     /// The link to the ingress network, whose routes are the cluster's.
     private static final Set<String> OUR_DEVICES = Set.of("belt0");
@@ -80,8 +80,9 @@ public record HostFacts(
     public static HostFacts read(Host host, KernelNetworks kernel) throws InterruptedException {
         KernelNetworks.Inspection inspection = kernel.inspect();
         List<NetworkDelivery> networks = inspection.networks();
-        int port = networks.stream().map(NetworkDelivery::port).findFirst().orElse(USUAL_PORT);
-        int mtu = networks.stream().mapToInt(NetworkMtu::frames).max().orElse(NetworkMtu.USUAL);
+        int port = networks.stream().map(NetworkDelivery::port).findFirst().orElse(DEFAULT_PORT);
+        int mtu =
+                networks.stream().mapToInt(NetworkMtu::frames).max().orElse(NetworkMtu.DEFAULT_MTU);
         String sockets =
                 host.command(Host.NODE, "ss", "-Hulnp", "sport", "=", ":" + port).run().out();
         String table =

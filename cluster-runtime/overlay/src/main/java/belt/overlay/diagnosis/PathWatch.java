@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.LongAdder;
 /// Tries a path to another node from time to time: sends a ping to a task there, through the ingress network. Counts
 /// only, so that any number of nodes costs the same.
 public final class PathWatch {
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final Host host;
     private final LongAdder probes = new LongAdder();
@@ -40,7 +40,7 @@ public final class PathWatch {
                 host.place(ingress),
                 () ->
                         InetAddress.ofLiteral(address)
-                                .isReachable(Math.toIntExact(PATIENCE.toMillis())));
+                                .isReachable(Math.toIntExact(TIMEOUT.toMillis())));
     }
 
     /// How many paths were tried since the start.

@@ -43,10 +43,10 @@ public record TaskKnock(Host host) {
         SILENT
     }
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     /// A node may run hundreds of tasks of a service.
-    private static final int MOST = 16;
+    private static final int MAX_TASKS = 16;
 
     /// The answers by address, of some of the tasks.
     ///
@@ -65,7 +65,7 @@ public record TaskKnock(Host host) {
         for (OnNetwork network : forwarding.networks()) {
             String place = host.place(network.id());
             List<Endpoint> here =
-                    network.endpoints().stream().filter(Endpoint::here).limit(MOST).toList();
+                    network.endpoints().stream().filter(Endpoint::here).limit(MAX_TASKS).toList();
             for (Endpoint each : here) {
                 jobs.add(
                         new Fanout.Job<>(
@@ -74,7 +74,7 @@ public record TaskKnock(Host host) {
             }
         }
         var answers = new HashMap<String, Answer>();
-        for (Outcome<Answer> outcome : new Fanout(MOST).run(jobs)) {
+        for (Outcome<Answer> outcome : new Fanout(MAX_TASKS).run(jobs)) {
             if (outcome instanceof Outcome.Done<Answer>(var address, var answer)) {
                 answers.put(address, answer);
             }
@@ -83,7 +83,7 @@ public record TaskKnock(Host host) {
     }
 
     private static Answer ask(String address, Optional<Port> port) throws IOException {
-        int millis = Math.toIntExact(PATIENCE.toMillis());
+        int millis = Math.toIntExact(TIMEOUT.toMillis());
         InetAddress task = InetAddress.ofLiteral(address);
         if (port.isEmpty() || port.get().protocol() == Protocol.SCTP) {
             return task.isReachable(millis) ? Answer.PINGS : Answer.SILENT;

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /// the desired state, and repairs differences. Closing leaves the kernel's state.
 public final class KernelNetworks implements TaskNetworks, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KernelNetworks.class);
-    private static final Duration LOOK = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     private final Host host;
@@ -42,8 +42,8 @@ public final class KernelNetworks implements TaskNetworks, AutoCloseable {
     private final List<CompletableFuture<Void>> waiting = new ArrayList<>();
     private final List<Runnable> calls = new ArrayList<>();
     private boolean settled = true;
-    private final Backoff backoff = new Backoff(RETRY, LOOK);
-    private long nextLook = System.nanoTime() + LOOK.toNanos();
+    private final Backoff backoff = new Backoff(RETRY, POLL_INTERVAL);
+    private long nextLook = System.nanoTime() + POLL_INTERVAL.toNanos();
     private final LongAdder repaired = new LongAdder();
     private volatile int refused;
     private volatile long silentNodes;
@@ -291,7 +291,7 @@ public final class KernelNetworks implements TaskNetworks, AutoCloseable {
     }
 
     private int compare() throws InterruptedException {
-        nextLook = System.nanoTime() + LOOK.toNanos();
+        nextLook = System.nanoTime() + POLL_INTERVAL.toNanos();
         int wrong = state.compareAll() + tasks.repair();
         if (state.isComplete()) {
             wrong += links.sweep(state.table());

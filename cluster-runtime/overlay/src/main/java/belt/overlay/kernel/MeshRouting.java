@@ -15,7 +15,7 @@ record MeshRouting(Host host, String family) {
     static final String TABLE = "7710";
 
     /// Before Tailscale's rules, whose table may have a route for the same range.
-    private static final int USUAL_PRIORITY = 5200;
+    private static final int DEFAULT_PRIORITY = 5200;
 
     private static final int RULES = 4;
     private static final String MARKED = "fwmark " + Marks.PACKET + "/" + Marks.PACKET;
@@ -52,7 +52,7 @@ record MeshRouting(Host host, String family) {
                 present.stream()
                         .filter(rule -> !rule.isOurs() && rule.priority() > RULES)
                         .mapToLong(rule -> rule.priority() - RULES)
-                        .reduce(USUAL_PRIORITY, Math::min);
+                        .reduce(DEFAULT_PRIORITY, Math::min);
         long start =
                 present.stream()
                         .filter(Rule::isOurs)

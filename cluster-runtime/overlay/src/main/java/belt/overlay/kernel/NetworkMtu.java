@@ -19,7 +19,7 @@ public final class NetworkMtu {
     public static final int BETWEEN_SITES = 80;
 
     /// What is assumed while the leader names nothing else.
-    public static final int USUAL = 1500;
+    public static final int DEFAULT_MTU = 1500;
 
     private NetworkMtu() {}
 
@@ -44,7 +44,7 @@ public final class NetworkMtu {
         if (wanted != null) {
             return Integer.parseInt(wanted);
         }
-        return delivery.mtu() == 0 ? USUAL : delivery.mtu();
+        return delivery.mtu() == 0 ? DEFAULT_MTU : delivery.mtu();
     }
 
     /// How much larger a packet is between nodes than within its network.

@@ -21,7 +21,7 @@ final class FailureDetector {
     static final int PERIOD_ROUNDS = 4;
 
     /// Rounds with pings and without a reply until a peer is silent.
-    static final int PATIENCE_ROUNDS = 5;
+    static final int MAX_SILENT_ROUNDS = 5;
 
     /// How many peers have their turn in a round, and how many more are asked again.
     static final int PEERS_PER_ROUND = 64;
@@ -151,7 +151,7 @@ final class FailureDetector {
         round++;
         var pings = new ArrayList<Ping>();
         for (Watched each : awaited.stream().limit(PEERS_PER_ROUND).toList()) {
-            if (each.misses < PATIENCE_ROUNDS) {
+            if (each.misses < MAX_SILENT_ROUNDS) {
                 ping(each, pings);
             } else {
                 awaited.remove(each);

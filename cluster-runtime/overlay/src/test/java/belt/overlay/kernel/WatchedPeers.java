@@ -14,7 +14,7 @@ import java.util.Set;
 /// A {@link PeerWatch} on a node of the lab, connected to its kernel as beltd does.
 final class WatchedPeers implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final PeerWatch watch;
     private volatile Set<Peer> avoided = Set.of();
@@ -41,7 +41,7 @@ final class WatchedPeers implements AutoCloseable {
             assertThat(
                             Deadline.in(TIMEOUT)
                                     .await(
-                                            LOOK,
+                                            POLL_INTERVAL,
                                             () -> !replies(host, place).equals(before.get(place))))
                     .as("a reply in '%s'", place)
                     .isTrue();
@@ -53,7 +53,7 @@ final class WatchedPeers implements AutoCloseable {
     }
 
     void awaitAvoided(Set<Peer> peers) throws InterruptedException {
-        Deadline.in(TIMEOUT).await(LOOK, () -> avoided.equals(peers));
+        Deadline.in(TIMEOUT).await(POLL_INTERVAL, () -> avoided.equals(peers));
         assertThat(avoided).isEqualTo(peers);
     }
 

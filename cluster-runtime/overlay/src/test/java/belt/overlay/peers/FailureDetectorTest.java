@@ -109,7 +109,7 @@ class FailureDetectorTest {
 
         detector.doubt("net", "a7");
         detector.doubt("net", "a8");
-        run(FailureDetector.PATIENCE_ROUNDS + 1, task -> !task.equals("a7"));
+        run(FailureDetector.MAX_SILENT_ROUNDS + 1, task -> !task.equals("a7"));
 
         assertThat(detector.silent()).containsExactly(peer(7));
         assertThat(run(1000, _ -> false)).isLessThanOrEqualTo(1000 * 256);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// Keeps a real host for each machine that a fake cloud has on record: boots it, follows its firewall and its power, and
 /// removes it. Each host is owned by a thread of its own.
 final class Datacentre {
-    private static final Duration LOOK = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     /// What all clouds of a bed share.
     ///
@@ -120,9 +120,9 @@ final class Datacentre {
         return records.get().stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
-    /// @return whether to go on
+    /// @return whether to continue
     private boolean pause() throws InterruptedException {
-        return !closing.await(LOOK.toMillis(), TimeUnit.MILLISECONDS);
+        return !closing.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private interface Work {

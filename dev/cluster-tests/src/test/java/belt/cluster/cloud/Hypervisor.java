@@ -46,7 +46,7 @@ final class Hypervisor {
         return machine;
     }
 
-    /// Replaces the rules in one transaction. As at both vendors, connections that exist go on.
+    /// Replaces the rules in one transaction. As at both vendors, connections that exist continue.
     void enforce(CloudGuest guest) throws InterruptedException {
         String wanted =
                 """

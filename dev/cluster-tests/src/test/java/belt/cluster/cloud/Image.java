@@ -20,14 +20,14 @@ import java.util.Objects;
 /// @param packages an apt source with what the machines may install
 record Image(Path root, Path packages) {
     private static final Path CACHE = Path.of("/var/cache/belt-clouds");
-    private static final Duration LONGEST = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /// @param clone the clone whose `dev/cloud-packages` fetches the packages
     static Image ensure(Path clone) throws IOException, InterruptedException {
         String hostNetwork = System.getenv().getOrDefault("HOST_NETWORK", "/proc/self/ns/net");
         Command.of(clone.resolve("dev/cloud-packages").toString())
                 .in(new NetNamespace(Path.of(hostNetwork)))
-                .within(LONGEST)
+                .within(TIMEOUT)
                 .output();
         Path packages = CACHE.resolve("apt");
         Path lock = CACHE.resolve("image.lock");
@@ -63,7 +63,7 @@ record Image(Path root, Path packages) {
                         unfinished,
                         packages.toString(),
                         Services.APT)
-                .within(LONGEST)
+                .within(TIMEOUT)
                 .output();
         return Path.of(unfinished);
     }

@@ -37,7 +37,7 @@ public record FileFetch(Arguments args, String node) {
     private static final Duration LIMIT = Duration.ofHours(1);
 
     /// Prints a word for what cannot be read, or `file` and the checksum.
-    private static final String LOOK =
+    private static final String QUERY_SCRIPT =
             """
             p=%s
             if [ -d "$p" ]; then echo folder
@@ -49,7 +49,7 @@ public record FileFetch(Arguments args, String node) {
     public ModulePlan plan(NodeProbe probe) throws InterruptedException {
         String source = args.path("src");
         Path to = destination(source);
-        String there = probe.look(LOOK.formatted(quote(source)));
+        String there = probe.look(QUERY_SCRIPT.formatted(quote(source)));
         if (!there.startsWith("file ")) {
             String message = refusal(source, there);
             return args.flag("fail_on_missing").orElse(true)
@@ -160,7 +160,7 @@ public record FileFetch(Arguments args, String node) {
     /// The content in base64, as Ansible registers it.
     public ModulePlan slurp(NodeProbe probe) throws InterruptedException {
         String source = args.path("src");
-        String there = probe.look(LOOK.formatted(quote(source)));
+        String there = probe.look(QUERY_SCRIPT.formatted(quote(source)));
         if (!there.startsWith("file ")) {
             return new ModulePlan.Failure(refusal(source, there));
         }

@@ -16,7 +16,7 @@ final class BatchNames {
     static final String TAG = "belt:names";
 
     /// EC2's limit for a tag's value.
-    private static final int LONGEST_VALUE = 256;
+    private static final int MAX_VALUE = 256;
 
     private static final int MAX_TAGS = 8;
     private static final Pattern NUMBERED = Pattern.compile("(.*?)([0-9]{1,9})([^0-9]*)");
@@ -30,7 +30,7 @@ final class BatchNames {
         var tags = new LinkedHashMap<String, String>();
         var value = new StringBuilder();
         for (String piece : shorten(names)) {
-            if (!value.isEmpty() && value.length() + 1 + piece.length() > LONGEST_VALUE) {
+            if (!value.isEmpty() && value.length() + 1 + piece.length() > MAX_VALUE) {
                 tags.put(key(tags.size()), value.toString());
                 value.setLength(0);
             }
@@ -50,8 +50,7 @@ final class BatchNames {
     /// How many of the names, from the first, fit in one batch.
     static int fit(List<String> names, int most) {
         int count = Math.min(most, names.size());
-        while (count > 1
-                && length(shorten(names.subList(0, count))) > LONGEST_VALUE * (MAX_TAGS - 1)) {
+        while (count > 1 && length(shorten(names.subList(0, count))) > MAX_VALUE * (MAX_TAGS - 1)) {
             count = count * 3 / 4;
         }
         return count;

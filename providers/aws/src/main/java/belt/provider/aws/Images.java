@@ -54,7 +54,7 @@ final class Images {
                             "x86_64",
                             "ec2-user",
                             "Amazon Linux 2023"));
-    private static final Release USUAL = KNOWN.getFirst();
+    private static final Release DEFAULT_RELEASE = KNOWN.getFirst();
 
     /// A resolved image.
     ///
@@ -79,7 +79,7 @@ final class Images {
         if (word.startsWith("ami-")) {
             return byId(region, word, architecture);
         }
-        Release system = word.isEmpty() ? USUAL : known(word);
+        Release system = word.isEmpty() ? DEFAULT_RELEASE : known(word);
         String arch = architecture.equals("x86_64") ? system.amd64() : architecture;
         String pattern = system.pattern().formatted(arch);
         DescribeImagesResponse answer =

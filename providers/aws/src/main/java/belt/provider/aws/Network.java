@@ -22,7 +22,7 @@ final class Network {
         }
     }
 
-    private static final int LOOKS = 15;
+    private static final int POLLS = 15;
 
     private final AwsSettings settings;
     private final String type;
@@ -65,7 +65,7 @@ final class Network {
             try {
                 return inVpc(region, vpc(region).orElse(""));
             } catch (BeltException.InvalidInput e) {
-                if (looks == LOOKS) {
+                if (looks == POLLS) {
                     throw e;
                 }
                 region.requestThrottle().settle("the default VPC's subnets");

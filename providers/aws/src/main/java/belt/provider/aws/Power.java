@@ -24,7 +24,7 @@ final class Power {
     /// How long a new id may be unknown to EC2's other calls before the instance counts as removed.
     private static final Duration LAG = Duration.ofSeconds(30);
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(3);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(3);
 
     /// Instances per call: EC2's advice for large numbers.
     private static final int MAX_PER_CALL = 100;
@@ -261,7 +261,7 @@ final class Power {
             if (young.isEmpty() || now.isAfter(until)) {
                 break;
             }
-            context.around().waiting().pause(LOOK_AGAIN, "EC2 to know its new instances");
+            context.around().waiting().pause(RECHECK_INTERVAL, "EC2 to know its new instances");
             found.putAll(instances.byId(region, young));
         }
         return found;

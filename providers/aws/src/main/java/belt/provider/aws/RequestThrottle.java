@@ -23,7 +23,7 @@ final class RequestThrottle {
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration SETTLE = Duration.ofSeconds(2);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
     /// The maximum of tokens, and how many are refilled per second.
     private record Bucket(int capacity, double perSecond) {
@@ -105,9 +105,7 @@ final class RequestThrottle {
             throw refused;
         }
         long most =
-                Math.min(
-                        LONGEST_PAUSE.toMillis(),
-                        FIRST_PAUSE.toMillis() << Math.min(10, times - 1));
+                Math.min(MAX_PAUSE.toMillis(), FIRST_PAUSE.toMillis() << Math.min(10, times - 1));
         long jitter = ThreadLocalRandom.current().nextLong(most / 2 + 1);
         calls(region, action).hold(Duration.ofMillis(most - jitter));
     }

@@ -67,7 +67,7 @@ final class Sites {
         return known;
     }
 
-    /// Credentials that may list instances but no VPCs go on working: their machines are in the region's site.
+    /// Credentials that may list instances but no VPCs continue working: their machines are in the region's site.
     private static List<Vpc> describe(Ec2Region region) throws InterruptedException {
         try {
             return region.call("DescribeVpcs", ec2 -> ec2.describeVpcs(_ -> {})).vpcs();

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /// removed one by one.
 final class BatchRemoval {
     /// A listing and a call cost two: for two droplets nothing is saved.
-    private static final int LEAST = 3;
+    private static final int MIN_COUNT = 3;
 
     private final ProviderContext context;
     private final Droplets droplets;
@@ -90,7 +90,7 @@ final class BatchRemoval {
                 machines.stream()
                         .collect(Collectors.toMap(Machine::id, Machine::cluster, (one, _) -> one));
         return batches.values().stream()
-                .filter(batch -> batch.size() >= LEAST && asked.containsAll(ids(batch)))
+                .filter(batch -> batch.size() >= MIN_COUNT && asked.containsAll(ids(batch)))
                 .filter(batch ->
                         batch.stream()
                                 .allMatch(each ->

@@ -127,7 +127,7 @@ final class Planner {
                         request.spec().labels(),
                         settings.tags());
         for (String tag : tags) {
-            if (tag.length() > Tags.LONGEST) {
+            if (tag.length() > Tags.MAX_LENGTH) {
                 throw new BeltException.InvalidInput(
                                 DigitalOceanProblem.REFUSED, "a label is too long to be a tag")
                         .withDetail(

@@ -31,7 +31,7 @@ final class Power {
     /// Ids are not found for a few seconds after a create.
     static final Duration LAG = Duration.ofSeconds(60);
 
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
 
     /// How long an earlier action may take: a resize takes minutes.
     private static final Duration SETTLING = Duration.ofMinutes(15);
@@ -201,7 +201,9 @@ final class Power {
             if (busy == 0) {
                 return;
             }
-            context.around().waiting().pause(LOOK_AGAIN, "actions on " + busy + " machines to end");
+            context.around()
+                    .waiting()
+                    .pause(RECHECK_INTERVAL, "actions on " + busy + " machines to end");
         }
     }
 
@@ -274,7 +276,9 @@ final class Power {
             if (found.isPresent() || old) {
                 return found;
             }
-            context.around().waiting().pause(LOOK_AGAIN, "DigitalOcean to know its new droplets");
+            context.around()
+                    .waiting()
+                    .pause(RECHECK_INTERVAL, "DigitalOcean to know its new droplets");
         }
     }
 }

@@ -16,7 +16,7 @@ final class Tags {
     /// On all of belt's resources.
     static final String BELT = "belt";
 
-    static final int LONGEST = 255;
+    static final int MAX_LENGTH = 255;
 
     private static final String CLUSTER = "belt:cluster:";
     private static final String BATCH = "belt:batch:";

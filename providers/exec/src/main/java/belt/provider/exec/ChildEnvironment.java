@@ -12,7 +12,7 @@ import java.util.Set;
 /// The environment of a provider: what any program needs to run, and what the provider declared. Everything else is
 /// removed, above all the secrets of other providers, and its own.
 final class ChildEnvironment {
-    private static final Set<String> USUAL =
+    private static final Set<String> INHERITED =
             Set.of(
                     "PATH",
                     "HOME",
@@ -46,7 +46,7 @@ final class ChildEnvironment {
     static Map<String, String> first(Map<String, String> all) {
         var some = new LinkedHashMap<String, String>();
         all.forEach((name, value) -> {
-            if (USUAL.contains(name) || name.startsWith("LC_")) {
+            if (INHERITED.contains(name) || name.startsWith("LC_")) {
                 some.put(name, value);
             }
         });

@@ -29,7 +29,7 @@ final class ExecType implements ProviderType, SelfTested {
     private @Nullable Handshake handshake;
 
     ExecType(String name, Path executable, Map<String, String> environment) {
-        this(name, executable, Link.of(executable), environment, Limits.USUAL);
+        this(name, executable, Link.of(executable), environment, Limits.DEFAULT);
     }
 
     ExecType(

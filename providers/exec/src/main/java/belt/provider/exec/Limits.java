@@ -10,7 +10,7 @@ import java.time.Duration;
 /// @param timeout how long belt retries one request that the provider's cloud delays
 /// @param lineBytes the maximum length of a line
 record Limits(Duration hello, Duration silence, Duration end, Duration timeout, int lineBytes) {
-    static final Limits USUAL =
+    static final Limits DEFAULT =
             new Limits(
                     Duration.ofSeconds(10),
                     Duration.ofMinutes(2),

@@ -34,7 +34,7 @@ final class ProtocolSteps {
                 step("refuses a protocol that it does not speak", this::strangeProtocol),
                 step("answers a method that it does not know", this::strangeMethod),
                 step("ignores members that it does not know", this::strangeMembers),
-                step("goes on when Ctrl-C reaches it", this::interrupted),
+                step("continues when Ctrl-C reaches it", this::interrupted),
                 step("ends when its input is closed", this::ending),
                 new Step("calls a wrong secret auth", this::wrongSecret));
     }

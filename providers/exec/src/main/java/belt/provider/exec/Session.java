@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// The process behind an opened provider: started by the first request, and restarted by the next one after it died.
 /// The number of concurrent requests is limited to the provider's declared maximum.
 final class Session implements AutoCloseable {
-    private static final Duration USUAL_RETRY = Duration.ofSeconds(5);
+    private static final Duration DEFAULT_RETRY = Duration.ofSeconds(5);
 
     private final ExecType type;
     private final ProviderContext context;
@@ -69,7 +69,7 @@ final class Session implements AutoCloseable {
         }
         BigDecimal seconds = error.decimal("retryAfterSeconds");
         return seconds == null || seconds.signum() <= 0
-                ? USUAL_RETRY
+                ? DEFAULT_RETRY
                 : Duration.ofMillis(seconds.movePointRight(3).longValue());
     }
 

@@ -21,7 +21,7 @@ final class StderrTail {
     private static final int SHOWN = 300;
 
     /// Masking shorter ones would mask ordinary words.
-    private static final int SHORTEST_SECRET = 4;
+    private static final int MIN_SECRET = 4;
 
     private final String provider;
     private final List<String> secrets;
@@ -30,7 +30,7 @@ final class StderrTail {
 
     StderrTail(String provider, Collection<String> secrets) {
         this.provider = provider;
-        this.secrets = secrets.stream().filter(each -> each.length() >= SHORTEST_SECRET).toList();
+        this.secrets = secrets.stream().filter(each -> each.length() >= MIN_SECRET).toList();
     }
 
     /// Reads until the end; a line longer than 4 KiB is split.

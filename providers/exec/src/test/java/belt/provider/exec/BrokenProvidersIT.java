@@ -315,7 +315,7 @@ class BrokenProvidersIT {
         faults.add("answers a method that it does not know: it answered with a result");
         if (!isInterruptIgnored()) {
             faults.add(
-                    "goes on when Ctrl-C reaches it: SIGINT ended it: ignore that signal, belt closes your input when it is time");
+                    "continues when Ctrl-C reaches it: SIGINT ended it: ignore that signal, belt closes your input when it is time");
         }
         faults.add("ends when its input is closed: it still ran 1 s later");
         assertThat(broken).isEqualTo(faults);

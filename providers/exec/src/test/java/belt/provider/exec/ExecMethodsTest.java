@@ -78,7 +78,7 @@ class ExecMethodsTest {
                         Path.of("x"),
                         _ -> new ServedLink((request, _) -> answer(request)),
                         Map.of(),
-                        Limits.USUAL)
+                        Limits.DEFAULT)
                 .open(ProviderContext.of("demo", Path.of("none"), around));
     }
 

@@ -57,7 +57,7 @@ class SelfTestTest {
                         Path.of("served"),
                         _ -> ServedProvider.start(served, around),
                         Map.of(),
-                        Limits.USUAL);
+                        Limits.DEFAULT);
         var context =
                 ProviderContext.of("x", folder, around)
                         .withCredentials(new Credentials("test", Map.of("token", Secret.of("t"))));

@@ -29,7 +29,7 @@ class ServedContractTest extends MachineProviderContract {
                 Path.of("served"),
                 _ -> ServedProvider.start(served, around),
                 Map.of(),
-                Limits.USUAL);
+                Limits.DEFAULT);
     }
 
     @Override
@@ -47,7 +47,7 @@ class ServedContractTest extends MachineProviderContract {
     @Override
     protected Set<String> notPromised() {
         return Set.of(
-                "goes on when Ctrl-C reaches it",
+                "continues when Ctrl-C reaches it",
                 "makes nothing twice when asked twice",
                 "shows no machines to another clone",
                 "restarts",

@@ -57,7 +57,7 @@ record MachinePower(LocalHost host, ClusterFolder folder, SshWait sshWait) {
         return start(machine);
     }
 
-    /// Changes the limits at once, while processes go on. Memory below the current use makes the kernel reclaim, and
+    /// Changes the limits at once, while processes continue. Memory below the current use makes the kernel reclaim, and
     /// kill processes if that is not enough, as on a real host.
     Machine resize(Machine machine, MachineSize size) throws InterruptedException {
         try (FileLock _ = host.lockMachine(folder, machine.name())) {

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /// @param disk its disks
 /// @param cgroups the layout of the host's control groups
 record MachineProcesses(MachineRecord record, MachineDisk disk, CgroupLayout cgroups) {
-    private static final Duration LOOK = Duration.ofMillis(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final Duration KILLED = Duration.ofSeconds(20);
     private static final Duration ORDERLY = Duration.ofSeconds(20);
     private static final int SIGTERM = 15;
@@ -120,13 +120,13 @@ record MachineProcesses(MachineRecord record, MachineDisk disk, CgroupLayout cgr
             Deadline deadline = Deadline.in(ORDERLY);
             if (record.init() == MachineRecord.Init.SYSTEMD) {
                 init.get().signal(POWER_OFF);
-                deadline.await(LOOK, () -> !init.get().alive());
+                deadline.await(POLL_INTERVAL, () -> !init.get().alive());
             } else {
                 List<ProcessId> others = ownProcesses(init.get());
                 others.forEach(process -> process.signal(SIGTERM));
-                deadline.await(LOOK, () -> others.stream().noneMatch(ProcessId::alive));
+                deadline.await(POLL_INTERVAL, () -> others.stream().noneMatch(ProcessId::alive));
                 init.get().signal(SIGTERM);
-                deadline.await(LOOK, () -> !init.get().alive());
+                deadline.await(POLL_INTERVAL, () -> !init.get().alive());
             }
         }
         removeFromKernel(record.id(), cgroups, fabric);

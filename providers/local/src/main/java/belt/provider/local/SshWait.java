@@ -12,13 +12,16 @@ import java.util.function.BooleanSupplier;
 /// @param timeout when to give up
 /// @param waiting shows the wait after the usual time, and lets the operator end it
 record SshWait(Duration usual, Duration timeout, Waiting waiting) {
-    private static final Duration USUAL = Duration.ofSeconds(20);
-    private static final Duration LOOK = Duration.ofMillis(10);
-    private static final Duration SLOW_LOOK = Duration.ofSeconds(10);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+    private static final Duration SLOW_POLL_INTERVAL = Duration.ofSeconds(10);
 
     static SshWait of(ProviderContext context) {
-        Duration timeout = context.timeout().compareTo(USUAL) > 0 ? context.timeout() : USUAL;
-        return new SshWait(USUAL, timeout, context.around().waiting());
+        Duration timeout =
+                context.timeout().compareTo(DEFAULT_TIMEOUT) > 0
+                        ? context.timeout()
+                        : DEFAULT_TIMEOUT;
+        return new SshWait(DEFAULT_TIMEOUT, timeout, context.around().waiting());
     }
 
     /// @return whether sshd answered before the timeout, and before the machine died
@@ -26,16 +29,16 @@ record SshWait(Duration usual, Duration timeout, Waiting waiting) {
         Deadline deadline = Deadline.in(timeout);
         Deadline quick = Deadline.in(usual);
         while (!deadline.passed()) {
-            if (SshProbe.answers(machine.address(), 22, USUAL)) {
+            if (SshProbe.answers(machine.address(), 22, DEFAULT_TIMEOUT)) {
                 return true;
             }
             if (died.getAsBoolean()) {
                 return false;
             }
-            if (!quick.pause(LOOK)) {
+            if (!quick.pause(POLL_INTERVAL)) {
                 Duration left = deadline.left();
                 waiting.pause(
-                        left.compareTo(SLOW_LOOK) < 0 ? left : SLOW_LOOK,
+                        left.compareTo(SLOW_POLL_INTERVAL) < 0 ? left : SLOW_POLL_INTERVAL,
                         "sshd of " + machine.name() + " does not answer yet");
             }
         }

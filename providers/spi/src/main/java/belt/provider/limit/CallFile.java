@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// after a crash of the host the provider's answers correct the counts.
 final class CallFile {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration LOOK = Duration.ofMillis(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
 
     private final Path path;
     private final int slots;
@@ -97,7 +97,7 @@ final class CallFile {
     private FileLock lock(FileChannel channel) throws InterruptedException {
         var lock = new AtomicReference<@Nullable FileLock>();
         var problem = new AtomicReference<@Nullable IOException>();
-        Deadline.in(TIMEOUT).await(LOOK, () -> tried(channel, lock, problem));
+        Deadline.in(TIMEOUT).await(POLL_INTERVAL, () -> tried(channel, lock, problem));
         FileLock taken = lock.get();
         if (taken == null) {
             var failure =

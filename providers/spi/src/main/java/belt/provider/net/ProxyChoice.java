@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 /// @param user the proxy's account; empty for none
 /// @param password its password
 public record ProxyChoice(String host, int port, String user, Secret password) {
-    private static final int USUAL_PORT = 8080;
+    private static final int DEFAULT_PORT = 8080;
 
     /// The proxy for a URL; empty for a direct connection.
     ///
@@ -80,7 +80,7 @@ public record ProxyChoice(String host, int port, String user, Secret password) {
                 String[] two = info.split(":", 2);
                 return new ProxyChoice(
                         uri.getHost(),
-                        uri.getPort() < 0 ? USUAL_PORT : uri.getPort(),
+                        uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort(),
                         decode(two[0]),
                         Secret.of(two.length < 2 ? "" : decode(two[1])));
             }

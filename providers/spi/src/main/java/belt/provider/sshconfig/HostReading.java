@@ -30,7 +30,7 @@ final class HostReading {
                     KEY_FILE,
                     JUMP,
                     COMMAND);
-    private static final List<String> USUAL_KEYS = List.of("id_rsa", "id_ecdsa", "id_ed25519");
+    private static final List<String> DEFAULT_KEYS = List.of("id_rsa", "id_ecdsa", "id_ed25519");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)\\}");
     private static final Pattern TOKEN = Pattern.compile("%(.?)");
     private static final int LAST_PORT = 65_535;
@@ -162,7 +162,7 @@ final class HostReading {
     private int port() {
         Directive named = first.get("port");
         if (named == null) {
-            return SshHost.USUAL_PORT;
+            return SshHost.DEFAULT_PORT;
         }
         String text = named.value();
         int port = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
@@ -189,7 +189,7 @@ final class HostReading {
     private SshHost.Keys keys(Map<Character, String> tokens) {
         List<Path> files =
                 keyFiles.isEmpty()
-                        ? USUAL_KEYS.stream()
+                        ? DEFAULT_KEYS.stream()
                                 .map(name -> operator.home().resolve(".ssh").resolve(name))
                                 .toList()
                         : keyFiles.stream()

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param jumps `ProxyJump`: the jump hosts in connection order; empty for a direct connection
 public record SshHost(
         String alias, String name, int port, @Nullable String user, Keys keys, List<Jump> jumps) {
-    public static final int USUAL_PORT = 22;
+    public static final int DEFAULT_PORT = 22;
 
     public SshHost {
         jumps = List.copyOf(jumps);

@@ -99,7 +99,7 @@ public final class TinyProxy implements AutoCloseable {
                         : URI.create(line[1]).getPort();
         try (var cloud = new Socket(InetAddress.getLoopbackAddress(), port)) {
             if (tunnel) {
-                write(client.getOutputStream(), "HTTP/1.1 200 Go on\r\n\r\n");
+                write(client.getOutputStream(), "HTTP/1.1 200 Continue\r\n\r\n");
             } else {
                 URI uri = URI.create(line[1]);
                 String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();

@@ -6,8 +6,8 @@ import belt.provision.ssh.Upload;
 import belt.provision.step.NodeBundle;
 
 /// Uploads node bundles to a manager, which serves them to machines that join by themselves.
-public final class BundleShelf {
-    private BundleShelf() {}
+public final class BundleCache {
+    private BundleCache() {}
 
     /// Uploads a bundle, unless the manager has it.
     public static void put(SshSession session, NodeBundle bundle) throws InterruptedException {

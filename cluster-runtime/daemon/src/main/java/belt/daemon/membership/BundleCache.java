@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /// The node bundles that this manager serves to machines with a ticket: files in the folder `bundles` of the state
 /// folder, each named by the SHA-256 of its bytes, at `/bundle/<sha256>`. After the first copies it names workers that
 /// have the bundle; with the query `direct` it sends the file itself, for machines that reach none of them.
-final class BundleShelf implements Downloads {
+final class BundleCache implements Downloads {
     static final String PREFIX = "/bundle/";
     private static final String DIRECT = "?direct";
 
@@ -28,15 +28,15 @@ final class BundleShelf implements Downloads {
     /// @param folder the folder of the bundles
     /// @param store contains the tickets and the nodes
     /// @param clock tells whether a ticket has expired
-    private BundleShelf(Path folder, Store store, InstantSource clock) {
+    private BundleCache(Path folder, Store store, InstantSource clock) {
         this.folder = folder;
         this.store = store;
         this.clock = clock;
         this.peers = new BundlePeers(clock);
     }
 
-    static BundleShelf of(DaemonConfig config, Store store, InstantSource clock) {
-        return new BundleShelf(folder(config), store, clock);
+    static BundleCache of(DaemonConfig config, Store store, InstantSource clock) {
+        return new BundleCache(folder(config), store, clock);
     }
 
     static Path folder(DaemonConfig config) {

@@ -8,12 +8,12 @@ import belt.operations.operation.OperationRecorder;
 
 /// A change of many nodes that takes minutes. It can be interrupted between two steps, and everybody who looks at the
 /// cluster sees it.
-public final class LongChange {
-    private LongChange() {}
+public final class RecordedOperation {
+    private RecordedOperation() {}
 
     /// Runs it.
     ///
-    /// @param again the command that goes on with it
+    /// @param again the command that continues it
     /// @param name its name in progress and messages
     public static void run(
             Call call,
