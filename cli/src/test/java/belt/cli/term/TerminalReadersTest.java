@@ -19,8 +19,8 @@ class TerminalReadersTest {
             List.of(
                     "belt.operations.compose.ComposeReader",
                     "belt.cli.command.resource.FileCreate", // `-c -`
-                    "belt.cli.command.dockermachine.DriverFlags",
-                    "belt.cli.command.dockermachine.Ssh",
+                    "belt.cli.command.compat.dockermachine.DriverFlags",
+                    "belt.cli.command.compat.dockermachine.Ssh",
                     "belt.cli.command.object.Put", // `belt put -`
                     "belt.cli.command.remote.MachineExec",
                     "belt.cli.command.machine.Terminal",

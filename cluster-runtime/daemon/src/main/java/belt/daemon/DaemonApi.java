@@ -13,7 +13,7 @@ import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiHandler;
 import belt.http.server.ApiServer;
 import belt.http.server.Listener;
-import belt.http.swarm.OwnInfo;
+import belt.http.swarm.node.OwnInfo;
 import belt.model.NodeDescription;
 import belt.overlay.diagnosis.NodeDiagnosis;
 import belt.pki.CurrentIdentity;

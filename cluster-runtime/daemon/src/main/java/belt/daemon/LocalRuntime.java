@@ -19,7 +19,7 @@ import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
 import belt.engine.DockerEngine;
-import belt.http.swarm.ClusterNetworks;
+import belt.http.swarm.network.ClusterNetworks;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.Platform;

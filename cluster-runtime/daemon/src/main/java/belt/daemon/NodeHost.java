@@ -3,7 +3,7 @@ package belt.daemon;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
 import belt.daemon.membership.NodeRuntime;
-import belt.http.swarm.ClusterNetworks;
+import belt.http.swarm.network.ClusterNetworks;
 import belt.overlay.diagnosis.NodeDiagnosis;
 import belt.pki.CurrentIdentity;
 import java.util.List;

@@ -6,7 +6,7 @@ import belt.daemon.config.DaemonProblem;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
 import belt.http.server.Listener;
-import belt.http.swarm.LocalNode;
+import belt.http.swarm.node.LocalNode;
 import belt.model.Availability;
 import belt.model.Cluster;
 import belt.model.ClusterSpec;

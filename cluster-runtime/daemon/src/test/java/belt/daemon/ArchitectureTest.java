@@ -102,6 +102,7 @@ class ArchitectureTest extends ArchitectureContract {
 
     @Test
     void thePackagesOfTheDaemonHaveAnOrder() {
+        slices().matching("belt.http.(**)").should().beFreeOfCycles().check(main());
         slices().matching("belt.daemon.(*)..").should().beFreeOfCycles().check(main());
     }
 

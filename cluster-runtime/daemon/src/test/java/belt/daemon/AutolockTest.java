@@ -13,7 +13,7 @@ import belt.daemon.membership.LocalState;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
-import belt.http.swarm.ClusterControl;
+import belt.http.swarm.node.ClusterControl;
 import belt.model.Cluster;
 import belt.pki.UnlockKey;
 import java.io.IOException;

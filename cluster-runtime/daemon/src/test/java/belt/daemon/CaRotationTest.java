@@ -8,7 +8,7 @@ import belt.daemon.join.Joining;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
-import belt.http.swarm.ClusterControl;
+import belt.http.swarm.node.ClusterControl;
 import belt.model.Availability;
 import belt.model.Cluster;
 import belt.model.ClusterSpec;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// `/containers` and `/exec`: everything about one container is passed on to its node.
-final class ContainersApi {
+public final class ContainersApi {
     private static final int BODY_LIMIT_BYTES = 1 << 20;
     private static final Set<String> SEEN = Set.of("top", "logs", "stats", "changes");
 
@@ -21,7 +21,7 @@ final class ContainersApi {
     private final ContainerList list;
     private final NewContainers creation;
 
-    ContainersApi(Fleet fleet, ContainerFinder finder, Survey survey, Scheduler scheduler) {
+    public ContainersApi(Fleet fleet, ContainerFinder finder, Survey survey, Scheduler scheduler) {
         this.fleet = fleet;
         this.finder = finder;
         this.survey = survey;
@@ -29,7 +29,7 @@ final class ContainersApi {
         this.creation = new NewContainers(fleet, survey, scheduler, finder);
     }
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         Permission read = Permission.READ;
         Permission deploy = Permission.DEPLOY;
         router.on(read, "GET", "/containers/json", (exchange, _) -> list.answer(exchange))

@@ -13,18 +13,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /// `GET /events`: those of all nodes as they happen, each with its node.
-final class EventsApi {
+public final class EventsApi {
     private static final long BILLION = 1_000_000_000;
 
     private final Fleet fleet;
     private final Managers managers;
 
-    EventsApi(Fleet fleet, Managers managers) {
+    public EventsApi(Fleet fleet, Managers managers) {
         this.fleet = fleet;
         this.managers = managers;
     }
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         router.on(Permission.READ, "GET", "/events", (exchange, _) -> answer(exchange));
     }
 

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 
 /// `/images` and `/build`: images are pulled, loaded, tagged and removed on all nodes, and built on one.
-final class ImagesApi {
+public final class ImagesApi {
     private static final String BUILD_ARGUMENTS = "buildargs";
     private static final String CONSTRAINT = "constraint:";
 
@@ -27,13 +27,13 @@ final class ImagesApi {
     private final Survey survey;
     private final Scheduler scheduler;
 
-    ImagesApi(Fleet fleet, Survey survey, Scheduler scheduler) {
+    public ImagesApi(Fleet fleet, Survey survey, Scheduler scheduler) {
         this.fleet = fleet;
         this.survey = survey;
         this.scheduler = scheduler;
     }
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         Permission read = Permission.READ;
         Permission deploy = Permission.DEPLOY;
         var broadcast = new ImageBroadcast(fleet);

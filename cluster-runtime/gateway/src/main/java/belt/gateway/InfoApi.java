@@ -21,7 +21,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /// `GET /info`, `/version` and `/_ping`: all nodes as one engine.
-final class InfoApi {
+public final class InfoApi {
     private static final double BILLION = 1e9;
 
     /// Clients before this version show `SystemStatus`, later ones only `DriverStatus`.
@@ -34,7 +34,8 @@ final class InfoApi {
     private final InstantSource clock;
 
     /// @param version belt's
-    InfoApi(Fleet fleet, Survey survey, Placement placement, String version, InstantSource clock) {
+    public InfoApi(
+            Fleet fleet, Survey survey, Placement placement, String version, InstantSource clock) {
         this.fleet = fleet;
         this.survey = survey;
         this.placement = placement;
@@ -42,7 +43,7 @@ final class InfoApi {
         this.clock = clock;
     }
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         router.on(Permission.READ, "GET", "/_ping", (exchange, _) -> ping(exchange))
                 .on(Permission.READ, "HEAD", "/_ping", (exchange, _) -> ping(exchange))
                 .on(Permission.READ, "GET", "/version", (exchange, _) -> version(exchange))

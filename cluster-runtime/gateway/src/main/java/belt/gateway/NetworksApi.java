@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// `/networks`. One that all nodes share is listed once; one of a single node has its name behind the node's.
-final class NetworksApi {
+public final class NetworksApi {
     private static final int BODY_LIMIT_BYTES = 1 << 20;
     private static final String LOCAL = "local";
 
@@ -26,7 +26,7 @@ final class NetworksApi {
     private final Scheduler scheduler;
     private final Managers managers;
 
-    NetworksApi(
+    public NetworksApi(
             Fleet fleet,
             ContainerFinder finder,
             Survey survey,
@@ -39,7 +39,7 @@ final class NetworksApi {
         this.managers = managers;
     }
 
-    void addTo(Router router) {
+    public void addTo(Router router) {
         Permission read = Permission.READ;
         Permission admin = Permission.ADMIN;
         router.on(read, "GET", "/networks", (exchange, _) -> list(exchange))

@@ -8,7 +8,7 @@ import belt.http.server.ApiServer;
 import belt.http.server.Listener;
 import belt.http.server.Permission;
 import belt.http.server.Router;
-import belt.http.swarm.OwnInfo;
+import belt.http.swarm.node.OwnInfo;
 import belt.http.testkit.FakeLogs;
 import belt.http.testkit.StoredCluster;
 import belt.http.testkit.TlsCaller;

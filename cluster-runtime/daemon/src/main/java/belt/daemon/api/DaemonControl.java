@@ -14,7 +14,7 @@ import belt.control.slot.DirtyCheck;
 import belt.core.Bytes;
 import belt.daemon.membership.ManagerRole;
 import belt.daemon.membership.RaftAdapter;
-import belt.http.swarm.ClusterControl;
+import belt.http.swarm.node.ClusterControl;
 import belt.model.AttachedContainer;
 import belt.model.ClusterSpec;
 import belt.model.FileSpec;

@@ -2,9 +2,9 @@ package belt.daemon.api;
 
 import belt.daemon.config.HostPort;
 import belt.http.json.JsonWriter;
-import belt.http.swarm.Diagnosis;
-import belt.http.swarm.LocalNode;
-import belt.http.swarm.LocalNode.RemoteManager;
+import belt.http.swarm.node.Diagnosis;
+import belt.http.swarm.node.LocalNode;
+import belt.http.swarm.node.LocalNode.RemoteManager;
 import belt.model.EngineDescription;
 import belt.model.NodeId;
 import belt.model.ServiceId;

@@ -6,7 +6,7 @@ import belt.daemon.config.DaemonProblem;
 import belt.daemon.membership.ClusterNode;
 import belt.daemon.membership.LeaderRole;
 import belt.daemon.membership.ManagerRole;
-import belt.http.swarm.LogSource;
+import belt.http.swarm.log.LogSource;
 import belt.model.NodeId;
 import belt.model.TaskId;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package belt.daemon.join;
 
 import belt.core.RandomId;
-import belt.http.swarm.LocalNode;
+import belt.http.swarm.node.LocalNode;
 import belt.model.Cluster;
 import belt.model.ClusterId;
 import belt.model.ManagerLock;

@@ -10,7 +10,7 @@ import belt.daemon.join.ClusterBirth;
 import belt.daemon.join.JoinOrder;
 import belt.daemon.join.Joining;
 import belt.daemon.join.RoleQuery;
-import belt.http.swarm.LocalNode;
+import belt.http.swarm.node.LocalNode;
 import belt.model.ManagerLock;
 import belt.model.NodeId;
 import belt.model.Role;

@@ -3,7 +3,7 @@ package belt.daemon.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.control.ca.ClusterTls;
-import belt.http.swarm.LocalNode;
+import belt.http.swarm.node.LocalNode;
 import belt.model.Availability;
 import belt.model.Cluster;
 import belt.model.ClusterSpec;

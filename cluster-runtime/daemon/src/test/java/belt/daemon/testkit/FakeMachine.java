@@ -10,7 +10,7 @@ import belt.daemon.api.DaemonNetworks;
 import belt.daemon.config.BuildVersion;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
-import belt.http.swarm.ClusterNetworks;
+import belt.http.swarm.network.ClusterNetworks;
 import belt.model.EngineDescription;
 import belt.model.Location;
 import belt.model.Network;

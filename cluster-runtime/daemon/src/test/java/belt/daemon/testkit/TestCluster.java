@@ -11,7 +11,7 @@ import belt.core.testkit.Ports;
 import belt.daemon.api.DaemonControl;
 import belt.daemon.config.Timers;
 import belt.http.server.ApiHandler;
-import belt.http.swarm.ClusterControl;
+import belt.http.swarm.node.ClusterControl;
 import belt.pki.OperatorCa;
 import belt.raft.RaftSettings;
 import belt.store.Store;

@@ -11,7 +11,7 @@ import belt.daemon.config.Timers;
 import belt.daemon.membership.ClusterNode;
 import belt.daemon.membership.ManagerRole;
 import belt.http.server.ApiHandler;
-import belt.http.swarm.LocalNode;
+import belt.http.swarm.node.LocalNode;
 import belt.model.Availability;
 import belt.model.ClusterSpec;
 import java.io.IOException;

@@ -1,5 +1,5 @@
 /// The cluster's part of the Docker API, and `/belt/v1`: reads from the store, changes through {@link
-/// belt.http.swarm.ClusterControl}.
+/// belt.http.swarm.node.ClusterControl}.
 @NullMarked
 package belt.http.swarm;
 

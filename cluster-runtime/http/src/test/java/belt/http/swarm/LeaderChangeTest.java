@@ -9,6 +9,8 @@ import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiServer;
 import belt.http.server.Listener;
+import belt.http.swarm.node.LocalNode;
+import belt.http.swarm.node.OwnInfo;
 import belt.http.testkit.Certificates;
 import belt.http.testkit.FakeLogs;
 import belt.http.testkit.RawClient;

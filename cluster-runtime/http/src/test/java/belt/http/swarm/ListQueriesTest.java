@@ -7,6 +7,7 @@ import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiServer;
 import belt.http.server.Listener;
+import belt.http.swarm.node.OwnInfo;
 import belt.http.testkit.FakeLogs;
 import belt.http.testkit.RawClient;
 import belt.http.testkit.StoredCluster;

@@ -2,7 +2,7 @@ package belt.http.testkit;
 
 import belt.core.BeltException;
 import belt.core.ProblemCode;
-import belt.http.swarm.LogSource;
+import belt.http.swarm.log.LogSource;
 import belt.model.NodeId;
 import belt.model.TaskId;
 import java.io.IOException;

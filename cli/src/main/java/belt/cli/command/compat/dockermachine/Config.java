@@ -1,0 +1,50 @@
+package belt.cli.command.compat.dockermachine;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Exit;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.core.BeltException;
+import belt.operations.api.Endpoint;
+import belt.operations.cluster.MachineProblem;
+import java.nio.file.Path;
+
+/// `belt machine config`: the docker CLI's options for a machine.
+final class Config implements Command {
+    private final Opt<Boolean> swarm = Opt.flag("--swarm").help("classic Swarm: see belt manage");
+
+    @Override
+    public Spec spec() {
+        return Verb.spec("config", "Print the docker CLI's options for a machine")
+                .arguments("[NAME]")
+                .options(swarm)
+                .example("docker $(belt machine config node1) info", "one docker command there")
+                .unrecorded();
+    }
+
+    @Override
+    public int run(Call call) {
+        if (call.has(swarm)) {
+            throw classicSwarm("--swarm");
+        }
+        Endpoint endpoint = new Fleet(call).endpoint();
+        Path folder = endpoint.certificates();
+        call.out().line("--tlsverify");
+        call.out().line("--tlscacert=\"" + folder.resolve("ca.pem") + "\"");
+        call.out().line("--tlscert=\"" + folder.resolve("cert.pem") + "\"");
+        call.out().line("--tlskey=\"" + folder.resolve("key.pem") + "\"");
+        call.out().line("-H=" + endpoint.url());
+        return Exit.DONE;
+    }
+
+    /// Why a flag of classic Swarm does nothing.
+    static BeltException classicSwarm(String flag) {
+        return new BeltException.InvalidInput(
+                        MachineProblem.CLASSIC_SWARM,
+                        flag + " belongs to classic Swarm, whose containers belt does not start")
+                .withDetail(
+                        "belt manage serves the engines of all machines as one, without a container on each")
+                .withRemedy("belt manage");
+    }
+}

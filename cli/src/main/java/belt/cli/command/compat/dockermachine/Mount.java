@@ -1,0 +1,107 @@
+package belt.cli.command.compat.dockermachine;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Execution;
+import belt.cli.command.Exit;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.cli.problem.CliProblem;
+import belt.core.BeltException;
+import belt.operations.plan.PlannedChange;
+import belt.operations.plan.PlannedChange.Action;
+import belt.operations.ssh.ClusterSsh;
+import belt.operations.state.ClusterState;
+import belt.operations.transfer.CopyPath;
+import belt.provider.Machine;
+import belt.provision.ssh.connect.SshTarget;
+import belt.provision.ssh.hostkey.KnownHosts;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// `belt machine mount`: a folder of a machine on this host, by sshfs.
+final class Mount implements Command {
+    private final Opt<Boolean> unmount = Opt.flag("-u, --unmount").help("take it away again");
+
+    @Override
+    public Spec spec() {
+        return Verb.spec("mount", "Mount a folder of a machine on this host, with sshfs")
+                .arguments("MACHINE:PATH [MOUNTPOINT]")
+                .options(unmount)
+                .example("belt machine mount node1:/srv/data data", "at ./data")
+                .example("belt machine mount -u node1:/srv/data data", "away again")
+                .note(
+                        "Without MOUNTPOINT it is mounted at the same path. It needs sshfs and fusermount on this host.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        var fleet = new Fleet(call);
+        CopyPath copyPath =
+                CopyPath.parse(name -> List.of(fleet.require(name)), call.argument(0)).getFirst();
+        Machine machine = copyPath.machine();
+        if (machine == null) {
+            throw new BeltException.InvalidInput(
+                    CliProblem.BAD_ARGUMENTS,
+                    "'" + call.argument(0) + "' does not have the form MACHINE:PATH");
+        }
+        Path point =
+                call.io().path(call.arguments().size() > 1 ? call.argument(1) : copyPath.path());
+        return Execution.of(
+                        call,
+                        PlannedChange.of(
+                                call.has(unmount) ? Action.REMOVE : Action.CREATE,
+                                "mount",
+                                point.toString(),
+                                call.argument(0)))
+                .exit(() -> {
+                    if (call.has(unmount)) {
+                        return exit(
+                                HostProgram.require(call, "fusermount", "it ends mounts of sshfs")
+                                        .run(List.of("-u", point.toString())));
+                    }
+                    Ssh.requireRunning(call, machine, "mount");
+                    HostProgram sshfs = HostProgram.require(call, "sshfs", "it is what mounts");
+                    if (!Files.isDirectory(point)) {
+                        throw new BeltException.InvalidInput(
+                                CliProblem.BAD_ARGUMENTS,
+                                "there is no folder " + point + " to mount at");
+                    }
+                    new ClusterSsh(call.invocation(), fleet.clusterContext().cluster())
+                            .meet(machine);
+                    return exit(
+                            sshfs.run(
+                                    words(
+                                            fleet.clusterContext().cluster(),
+                                            machine,
+                                            copyPath,
+                                            point)));
+                });
+    }
+
+    /// The host's key must be pinned, since nobody could answer a question of sshfs.
+    private static List<String> words(
+            ClusterState cluster, Machine machine, CopyPath copyPath, Path point) {
+        SshTarget target = CopyPath.target(machine, copyPath.user());
+        String user = copyPath.user().isEmpty() ? machine.ssh().user() : copyPath.user();
+        var words = new ArrayList<String>();
+        words.add(user + "@" + target.host() + ":" + copyPath.path());
+        words.add(point.toString());
+        for (String option :
+                List.of(
+                        "port=" + machine.ssh().port(),
+                        "StrictHostKeyChecking=yes",
+                        KnownHosts.option(cluster.knownHosts()),
+                        "IdentityFile=" + cluster.sshKeyOf(machine).toAbsolutePath())) {
+            words.add("-o");
+            words.add(option);
+        }
+        return words;
+    }
+
+    private static int exit(int code) {
+        return code == 0 ? Exit.DONE : Exit.FAILED;
+    }
+}

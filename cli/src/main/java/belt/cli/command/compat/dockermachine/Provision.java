@@ -1,0 +1,121 @@
+package belt.cli.command.compat.dockermachine;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Execution;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.cli.command.upgrade.Repair;
+import belt.operations.Progress;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.ClusterKeys;
+import belt.operations.machine.MachineOperations;
+import belt.operations.machine.OutcomeSummary;
+import belt.operations.node.EngineMove;
+import belt.operations.node.NodeProvisioning;
+import belt.operations.plan.PlannedChange;
+import belt.provider.Machine;
+import belt.provision.system.SystemRelease;
+import java.util.List;
+
+/// `belt machine provision` and `belt machine regenerate-certs`: the same work, with or without new certificates.
+final class Provision implements Command {
+    private final Opt<Boolean> force = Opt.flag("-f, --force").help("do not ask");
+    private final Opt<Boolean> client =
+            Opt.flag("--client-certs").help("the operator's certificate too");
+    private final Opt<SystemRelease> os = Repair.osOption();
+    private final boolean certificates;
+
+    /// @param certificates whether certificates are made anew
+    Provision(boolean certificates) {
+        this.certificates = certificates;
+    }
+
+    @Override
+    public Spec spec() {
+        if (certificates) {
+            return Verb.spec("regenerate-certs", "Make new TLS certificates for machines")
+                    .arguments("[NAME…]")
+                    .options(force, client)
+                    .example("belt machine regenerate-certs node1", "asks first")
+                    .example(
+                            "belt machine regenerate-certs -f --client-certs 'node[1:3]'",
+                            "without a question, with the operator's own")
+                    .note(
+                            "The cluster's CA stays: what was issued before stays valid until it expires.");
+        }
+        return Verb.spec(
+                        "provision",
+                        "Make machines nodes again: do whatever is not as it should be")
+                .arguments("[NAME…]")
+                .options(os)
+                .example("belt machine provision node1", "engine, certificates, beltd")
+                .example(
+                        "belt machine provision --os debian:12 node1",
+                        "with Debian's packages, on a system that is like it")
+                .note("Where all is well nothing is done, and no engine is restarted.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        var fleet = new Fleet(call);
+        List<Machine> machines = fleet.named();
+        ClusterContext clusterContext = fleet.clusterContext();
+        return Execution.of(
+                        call,
+                        machines,
+                        machine ->
+                                PlannedChange.update(
+                                        "machine",
+                                        machine.name(),
+                                        certificates ? "new TLS certificates" : "provision"))
+                .noting(() -> {
+                    if (!certificates) {
+                        Repair.saySteps(call, clusterContext, machines, call.find(os));
+                    } else if (call.has(client)) {
+                        call.out()
+                                .plan(
+                                        PlannedChange.update(
+                                                "the", "operator's certificate", "a new one"));
+                    }
+                })
+                .run(() -> {
+                    if (certificates && !call.has(force)) {
+                        call.prompt()
+                                .confirm(
+                                        "Regenerate TLS machine certs?  Warning: this is irreversible.");
+                    }
+                    if (certificates) {
+                        call.out().line("Regenerating TLS certificates");
+                    }
+                    String verb = certificates ? "regenerate-certs" : "provision";
+                    try (var _ = call.interrupts().during(call.again());
+                            var _ = MachineOperations.lock(clusterContext, "machine " + verb);
+                            Progress progress = call.progress(verb)) {
+                        progress.expect(machines.size());
+                        var work = new NodeProvisioning(clusterContext, progress);
+                        if (certificates) {
+                            work = work.withFreshCertificates();
+                        } else if (call.find(os).isPresent()) {
+                            work = work.withSystem(call.get(os));
+                        }
+                        if (certificates && call.has(client)) {
+                            call.out().line("Regenerating local certificates");
+                            new ClusterKeys(clusterContext.cluster(), call.io().clock())
+                                    .renewClientCertificate(
+                                            System.getProperty("user.name", "operator"));
+                        }
+                        call.out().line("Waiting for SSH to be available...");
+                        EngineMove.run(call.invocation(), clusterContext, machines)
+                                .forEach(name ->
+                                        call.out()
+                                                .line(
+                                                        "Moved the engine of "
+                                                                + name
+                                                                + " to its socket"));
+                        OutcomeSummary.require(work.provision(machines), "were not provisioned");
+                    }
+                    call.out().line("Docker is up and running!");
+                });
+    }
+}

@@ -1,0 +1,150 @@
+package belt.cli.command.compat.dockermachine;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Execution;
+import belt.cli.command.Globals;
+import belt.cli.command.Opt;
+import belt.cli.command.RelocationGuard;
+import belt.cli.command.Spec;
+import belt.cli.term.TerminalPrompt;
+import belt.core.BeltException;
+import belt.core.Outcome;
+import belt.operations.Progress;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.machine.MachineOperations;
+import belt.operations.machine.OutcomeSummary;
+import belt.operations.plan.PlannedChange;
+import belt.operations.power.Managers;
+import belt.operations.power.NodeCleanup;
+import belt.operations.power.Outage;
+import belt.provider.Machine;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// `belt machine rm`.
+final class Rm implements Command {
+    private final Opt<Boolean> force =
+            Opt.flag("-f, --force")
+                    .help("do not ask; forget a machine that its provider cannot remove");
+
+    @Override
+    public Spec spec() {
+        return Verb.spec("rm", "Remove machines with everything on them")
+                .arguments("NAME…")
+                .options(force)
+                .example("belt machine rm node1", "asks first")
+                .example("belt machine rm -y 'node[1:3]'", "in a script")
+                .note(
+                        "A machine that has vanished at its provider is only forgotten. belt rm asks for the named risk beside -y; this verb does not, as Docker Machine did not.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        var fleet = new Fleet(call);
+        List<Machine> machines = fleet.named();
+        ClusterContext clusterContext = fleet.clusterContext();
+        return Execution.of(
+                        call,
+                        machines,
+                        machine ->
+                                PlannedChange.remove(
+                                        "machine",
+                                        machine.name(),
+                                        machine.provider() + " " + machine.id()))
+                .checking(() -> {
+                    call.out()
+                            .line(
+                                    "About to remove "
+                                            + String.join(
+                                                    ", ",
+                                                    machines.stream().map(Machine::name).toList()));
+                    call.out()
+                            .line(
+                                    "WARNING: This action will delete both local reference and remote instance.");
+                })
+                .guarded(() -> warn(call, clusterContext, machines))
+                .checking(() ->
+                        new TerminalPrompt(
+                                        call.io(),
+                                        call.has(force) || call.has(Globals.YES),
+                                        List.of())
+                                .confirm("Are you sure?"))
+                .locking(clusterContext, "machine rm")
+                .run(() -> {
+                    try (Progress progress = call.progress("rm")) {
+                        progress.expect(machines.size());
+                        new NodeCleanup(clusterContext, progress).run(machines);
+                        remove(
+                                call,
+                                clusterContext,
+                                machines,
+                                new MachineOperations(clusterContext, progress));
+                    }
+                });
+    }
+
+    /// Docker Machine asks for no risk, so the effect on the rest of the cluster is only printed.
+    private static void warn(Call call, ClusterContext clusterContext, List<Machine> machines)
+            throws InterruptedException {
+        if (machines.size() < clusterContext.cluster().inventory().machines().size()) {
+            Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
+            Managers managers = Managers.of(call.invocation(), clusterContext.cluster());
+            managers.lossWithout(names).ifPresent(call.out()::warn);
+            new RelocationGuard(call, new Outage(clusterContext, managers, names).ofRemoval())
+                    .show();
+        }
+    }
+
+    private void remove(
+            Call call,
+            ClusterContext clusterContext,
+            List<Machine> machines,
+            MachineOperations work)
+            throws InterruptedException {
+        List<Outcome<Machine>> outcomes;
+        try {
+            outcomes = work.delete(machines);
+        } catch (BeltException e) { // its provider cannot be reached at all
+            if (!call.has(force)) {
+                throw e;
+            }
+            outcomes =
+                    machines.stream()
+                            .map(machine ->
+                                    (Outcome<Machine>)
+                                            new Outcome.Failed<Machine>(machine.name(), e))
+                            .toList();
+        }
+        for (Outcome<Machine> outcome : outcomes) {
+            switch (outcome) {
+                case Outcome.Done<Machine>(var node, _) -> removed(call, clusterContext, node);
+                case Outcome.Failed<Machine>(var node, var problem) -> {
+                    if (call.has(force)) {
+                        call.out()
+                                .warn(
+                                        node
+                                                + " is forgotten, but was not removed: "
+                                                + problem.getMessage());
+                        clusterContext.cluster().inventory().remove(List.of(node));
+                        removed(call, clusterContext, node);
+                    }
+                }
+            }
+        }
+        if (!call.has(force)) {
+            OutcomeSummary.require(outcomes, "were not removed");
+        }
+        if (clusterContext.cluster().inventory().machines().isEmpty() && !call.has(force)) {
+            work.forgetCluster();
+        }
+    }
+
+    private static void removed(Call call, ClusterContext clusterContext, String node) {
+        if (clusterContext.cluster().activeHost().filter(node::equals).isPresent()) {
+            clusterContext.cluster().deactivate();
+        }
+        call.out().line("Successfully removed " + node);
+    }
+}

@@ -1,0 +1,82 @@
+package belt.cli.command.compat.dockermachine;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Execution;
+import belt.cli.command.Spec;
+import belt.operations.Progress;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.machine.MachineOperations;
+import belt.operations.machine.OutcomeSummary;
+import belt.operations.plan.PlannedChange;
+import belt.operations.power.PackageUpgrades;
+import belt.operations.ssh.ClusterSsh;
+import belt.provider.Machine;
+import belt.provider.MachineState;
+import belt.provision.ssh.SshSession;
+import java.util.List;
+
+/// `belt machine upgrade`: the newest engine that the machine's own package source has.
+final class Upgrade implements Command {
+    @Override
+    public Spec spec() {
+        return Verb.spec("upgrade", "Bring the engine of machines to the newest version")
+                .arguments("[NAME…]")
+                .example("belt machine upgrade node1", "from the machine's own package source")
+                .note(
+                        "One machine after the other. Where nothing newer is there, the engine is not restarted.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        var fleet = new Fleet(call);
+        ClusterContext clusterContext = fleet.clusterContext();
+        String again = call.again();
+        List<Machine> machines = fleet.refreshed(fleet.named());
+        return Execution.of(
+                        call,
+                        machines,
+                        machine ->
+                                PlannedChange.update(
+                                        "machine", machine.name(), "upgrade the engine"))
+                .run(() -> {
+                    try (var scope = call.interrupts().during(again);
+                            var _ = MachineOperations.lock(clusterContext, "machine upgrade");
+                            Progress progress = call.progress("upgrade")) {
+                        for (Machine machine : machines) {
+                            scope.check();
+                            Machine running = started(call, clusterContext, progress, machine);
+                            upgrade(call, clusterContext, running);
+                            progress.done(machine.name(), "upgraded");
+                        }
+                    }
+                });
+    }
+
+    private static Machine started(
+            Call call, ClusterContext clusterContext, Progress progress, Machine machine)
+            throws InterruptedException {
+        if (machine.state() != MachineState.STOPPED) {
+            return machine;
+        }
+        call.out().line("Starting machine so machine can be upgraded...");
+        var outcomes = new MachineOperations(clusterContext, progress).start(List.of(machine));
+        OutcomeSummary.require(outcomes, "were not started");
+        return OutcomeSummary.values(outcomes).getFirst();
+    }
+
+    private static void upgrade(Call call, ClusterContext clusterContext, Machine machine)
+            throws InterruptedException {
+        call.out().line("Upgrading docker...");
+        var client =
+                new ClusterSsh(call.invocation(), clusterContext.cluster())
+                        .client(List.of(machine));
+        try (SshSession session = client.connect(ClusterSsh.target(machine))) {
+            if (PackageUpgrades.upgradeEngine(session)) {
+                call.out().line("Restarting docker...");
+            } else {
+                call.out().say(machine.name() + " has the newest engine already");
+            }
+        }
+    }
+}

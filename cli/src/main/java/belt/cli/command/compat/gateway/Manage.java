@@ -1,0 +1,164 @@
+package belt.cli.command.compat.gateway;
+
+import belt.cli.command.Build;
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Exit;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.cli.output.Result;
+import belt.core.BeltException;
+import belt.gateway.Entrance;
+import belt.gateway.Gateway;
+import belt.gateway.placement.Filter;
+import belt.gateway.placement.Placement;
+import belt.gateway.placement.Strategy;
+import belt.operations.api.Apis;
+import belt.operations.invocation.RequestProblem;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+
+/// `belt manage`, as `swarm manage` was: all engines behind one address.
+final class Manage implements Command {
+    private static final String OVERCOMMIT = "swarm.overcommit";
+    private static final double DEFAULT_OVERCOMMIT = 0.05;
+
+    private final Opt<String> host =
+            Opt.text("-H, --host, --listen", "ADDRESS")
+                    .orElse("tcp://127.0.0.1:3375")
+                    .help("where docker finds it: tcp://IP:PORT or unix://PATH");
+    private final Opt<Strategy> strategy =
+            Opt.of("--strategy", "spread|binpack|random", text -> choice(Strategy.values(), text))
+                    .orElse(Strategy.SPREAD)
+                    .help("which node gets a container");
+    private final Opt<List<String>> filters =
+            Opt.commaList("-f, --filter", "NAME").help("only these: " + names(Filter.values()));
+    private final Opt<Map<String, String>> clusterOptions =
+            Opt.pairs("--cluster-opt", "KEY=VALUE")
+                    .help("swarm.overcommit: how much more than it has a node may promise (0.05)");
+    private final DiscoveryOptions discovery = new DiscoveryOptions();
+    private final TlsFiles tls = new TlsFiles();
+    private final UnneededOptions unneeded = new UnneededOptions();
+
+    @Override
+    public Spec spec() {
+        return Spec.of(
+                        Spec.Group.SERVICES,
+                        "manage",
+                        "Serve all nodes' engines as one, as classic Swarm did")
+                .arguments("[DISCOVERY]")
+                .options(host, strategy, filters, clusterOptions, discovery.opt())
+                .options(tls.opts())
+                .options(unneeded.opts())
+                .unplannable("what is asked of it is known to its clients alone")
+                .example("belt manage", "then, in another shell: docker -H tcp://127.0.0.1:3375 ps")
+                .example("belt manage -H unix:///tmp/all.sock", "for yourself alone")
+                .example(
+                        "belt manage --strategy binpack consul://10.0.0.9:8500/swarm",
+                        "engines from a classic Swarm's discovery")
+                .note(
+                        "Without DISCOVERY these are the machines of the cluster. On an address that others reach, clients need a"
+                                + " certificate of the cluster, see belt operator create. More: docs/reference/classic-swarm.md.")
+                .unrecorded();
+    }
+
+    private static <T extends Enum<T>> T choice(T[] values, String text) {
+        return Arrays.stream(values)
+                .filter(each -> each.toString().equals(text.toLowerCase(Locale.ROOT)))
+                .findFirst()
+                .orElseThrow(() ->
+                        new IllegalArgumentException("'" + text + "' is none of " + names(values)));
+    }
+
+    private static String names(Object[] values) {
+        return Arrays.stream(values).map(Object::toString).collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        unneeded.explain(call);
+        Placement placement = new Placement(call.get(strategy), filters(call), overcommit(call));
+        var address = GatewayAddress.parse(call.get(host));
+        Entrance entrance = Entrances.of(call, address);
+        var engines = new Engines(call, tls.find(call));
+        Gateway.Engines source =
+                call.arguments().isEmpty()
+                        ? engines.of(call.cluster())
+                        : engines.of(discovery.parse(call, call.argument(0)));
+        if (entrance instanceof Entrance.Tls) {
+            try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
+                serve(call, address, entrance, source, placement, new Revocations(apis));
+            }
+        } else {
+            serve(call, address, entrance, source, placement, _ -> false);
+        }
+        return Exit.DONE;
+    }
+
+    private static void serve(
+            Call call,
+            GatewayAddress address,
+            Entrance entrance,
+            Gateway.Engines engines,
+            Placement placement,
+            Predicate<String> revoked)
+            throws InterruptedException {
+        var settings =
+                new Gateway.Settings(
+                        placement,
+                        Build.VERSION,
+                        revoked,
+                        call.out()::say,
+                        call.io().clock(),
+                        RandomGenerator.getDefault());
+        try (Gateway gateway = Gateway.start(entrance, engines, settings)) {
+            String url = address.url(gateway.address());
+            call.out().answer(Result.of("endpoint", url), url);
+            call.out().say("docker -H with this address shows all nodes as one; Ctrl-C ends it");
+            call.io().out().flush();
+            gateway.await();
+        }
+    }
+
+    private Set<Filter> filters(Call call) {
+        List<String> named = call.find(filters).orElse(List.of());
+        if (named.isEmpty()) {
+            return EnumSet.allOf(Filter.class);
+        }
+        try {
+            return named.stream()
+                    .map(each -> choice(Filter.values(), each))
+                    .collect(Collectors.toSet());
+        } catch (IllegalArgumentException e) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE, "--filter: " + e.getMessage());
+        }
+    }
+
+    private double overcommit(Call call) {
+        double value = DEFAULT_OVERCOMMIT;
+        for (Map.Entry<String, String> each :
+                call.find(clusterOptions).orElse(Map.of()).entrySet()) {
+            if (!each.getKey().equals(OVERCOMMIT) || !each.getValue().matches("\\d+(\\.\\d+)?")) {
+                throw new BeltException.InvalidInput(
+                        RequestProblem.BAD_VALUE,
+                        "--cluster-opt: '"
+                                + each.getKey()
+                                + "="
+                                + each.getValue()
+                                + "' is not "
+                                + OVERCOMMIT
+                                + "=NUMBER");
+            }
+            value = Double.parseDouble(each.getValue());
+        }
+        return value;
+    }
+}

@@ -1,0 +1,78 @@
+package belt.cli.command.compat.migrate;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Execution;
+import belt.cli.command.Spec;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.compat.migration.ImportReport;
+import belt.operations.compat.migration.MachineConfig;
+import belt.operations.compat.migration.MachineImport;
+import belt.operations.compat.migration.MachineStore;
+import belt.operations.machine.MachineOperations;
+import belt.operations.plan.PlannedChange;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// `belt import docker-machine`.
+final class ImportDockerMachine implements Command {
+    @Override
+    public Spec spec() {
+        return Spec.of(
+                        Spec.Group.MACHINES,
+                        "import docker-machine",
+                        "Take over the machines of Docker Machine")
+                .arguments("[DIR]")
+                .example("belt import docker-machine", "from ~/.docker/machine")
+                .example("belt import docker-machine --plan DIR", "only look")
+                .note(
+                        "Nothing is changed on the machines or in DIR, and running it again changes nothing more. Keys and"
+                                + " certificates are copied where only you can read them; credentials of clouds are named, not copied.")
+                .note("The machines go into the cluster in use, else into the cluster default.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        Path folder =
+                call.arguments().isEmpty()
+                        ? call.io().environment().userHome().resolve(".docker/machine")
+                        : call.io().path(call.argument(0));
+        MachineStore store = MachineStore.open(folder);
+        return Execution.planned(call, () -> plan(store))
+                .exit(() -> {
+                    ClusterContext clusterContext =
+                            ClusterContext.of(call.invocation(), ImportTarget.of(call));
+                    var importReport = new ImportReport();
+                    try (var _ = MachineOperations.lock(clusterContext, "import docker-machine")) {
+                        new MachineImport(clusterContext, importReport).take(store);
+                    }
+                    int exit = ImportTable.print(call, importReport);
+                    if (importReport.count("machine") > 0) {
+                        call.out().next("belt machine ls");
+                    }
+                    return exit;
+                });
+    }
+
+    private static List<PlannedChange> plan(MachineStore store) {
+        var changes = new ArrayList<PlannedChange>();
+        for (Path folder : store.machines()) {
+            try {
+                MachineConfig config = MachineConfig.read(folder);
+                changes.add(
+                        PlannedChange.create(
+                                "machine",
+                                config.name(),
+                                config.driverName() + " " + config.driverText("IPAddress")));
+            } catch (MachineConfig.Unusable e) {
+                changes.add(
+                        PlannedChange.keep(
+                                "machine",
+                                folder.getFileName().toString(),
+                                "left out: " + e.getMessage()));
+            }
+        }
+        return changes;
+    }
+}

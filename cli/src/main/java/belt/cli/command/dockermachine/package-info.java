@@ -1,5 +1,0 @@
-/// Docker Machine's verbs, `belt machine …`: its words, flags, lines and exit codes over belt's own operations.
-@NullMarked
-package belt.cli.command.dockermachine;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The commands of classic Swarm: many engines as one, and where they are written down.
-@NullMarked
-package belt.cli.command.gateway;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Takes over what other programs left: Docker Machine's folder, and the folder of belt 2016.
-@NullMarked
-package belt.cli.command.migrate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,105 @@
+package belt.http.swarm.cluster;
+
+import belt.http.dto.NodeJson;
+import belt.http.dto.Words;
+import belt.http.server.Exchange;
+import belt.http.server.Permission;
+import belt.http.server.Router;
+import belt.http.swarm.node.Filters;
+import belt.http.swarm.node.LeaderGate;
+import belt.http.swarm.node.LocalNode;
+import belt.http.swarm.node.Lookup;
+import belt.http.swarm.node.Requests;
+import belt.model.Node;
+import belt.model.NodeId;
+import belt.model.NodeSpec;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// `/nodes`.
+public final class NodesApi {
+    private static final Set<String> FILTERS =
+            Set.of("id", "name", "label", "node.label", "role", "membership");
+
+    private final LeaderGate gate;
+    private final LocalNode local;
+
+    public NodesApi(LeaderGate gate, LocalNode local) {
+        this.gate = gate;
+        this.local = local;
+    }
+
+    public void addTo(Router router) {
+        router.on(Permission.READ, "GET", "/nodes", gate.onLeader(this::list))
+                .on(Permission.READ, "GET", "/nodes/{id}", gate.onLeader(this::inspect))
+                .on("POST", "/nodes/{id}/update", gate.onLeader(this::update))
+                .on("DELETE", "/nodes/{id}", gate.onLeader(this::remove));
+    }
+
+    private void list(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
+            throws IOException {
+        Filters filters = Filters.parse(exchange, FILTERS);
+        filters.requireWords("role", Set.of("worker", "manager"), "role");
+        filters.requireWords("membership", Set.of("accepted", "pending"), "membership");
+        List<Node> nodes =
+                cluster.store()
+                        .read(view ->
+                                view.nodes().stream()
+                                        .filter(node -> matches(node, filters))
+                                        .toList());
+        Standings standings = standings(cluster);
+        exchange.longJson(
+                200,
+                json ->
+                        json.array(
+                                nodes, (o, node) -> NodeJson.write(o, node, standings.of(node))));
+    }
+
+    private static boolean matches(Node node, Filters filters) {
+        return filters.prefix("id", node.id().value())
+                && filters.prefix("name", node.description().hostname())
+                && filters.labels("label", node.description().engine().labels())
+                && filters.labels("node.label", node.spec().labels())
+                && filters.any("role", word -> word.equalsIgnoreCase(Words.of(node.role())))
+                && filters.any(
+                        "membership", word -> word.equalsIgnoreCase(Words.of(node.membership())));
+    }
+
+    /// @param leader reached only on the leader: this node
+    /// @param managers whether each of them can be reached
+    private record Standings(@Nullable NodeId leader, Map<NodeId, Boolean> managers) {
+        NodeJson.Standing of(Node node) {
+            boolean leads = node.id().equals(leader);
+            return new NodeJson.Standing(leads, leads || managers.getOrDefault(node.id(), false));
+        }
+    }
+
+    private Standings standings(LocalNode.Standing.Leading cluster) {
+        return new Standings(local.facts().id(), cluster.control().managers());
+    }
+
+    private void inspect(
+            Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) {
+        Node node = cluster.store().read(view -> Lookup.node(view, parts.getFirst()));
+        NodeJson.Standing standing = standings(cluster).of(node);
+        exchange.json(200, json -> NodeJson.write(json, node, standing));
+    }
+
+    private void update(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
+            throws IOException, InterruptedException {
+        long version = Requests.version(exchange, "node");
+        NodeSpec spec = NodeJson.readSpec(Requests.body(exchange));
+        NodeId id = cluster.store().read(view -> Lookup.node(view, parts.getFirst())).id();
+        cluster.control().updateNode(id, version, spec);
+        exchange.empty(200);
+    }
+
+    private void remove(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) {
+        NodeId id = cluster.store().read(view -> Lookup.node(view, parts.getFirst())).id();
+        cluster.control().removeNode(id, exchange.query().lenientFlag("force"));
+        exchange.empty(200);
+    }
+}

@@ -1,0 +1,99 @@
+package belt.http.swarm.monitor;
+
+import belt.core.Deadline;
+import belt.http.swarm.node.InfoApi;
+import belt.http.swarm.node.LocalNode;
+import belt.store.Change;
+import belt.store.Store;
+import belt.store.View;
+import belt.store.Watch;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The latest events of the cluster, for clients that ask with `since`. Every manager keeps its own in memory. Tasks are
+/// left out: one deployment would push out everything else. The monitor guards entries and watch; it is taken after the store's
+/// lock.
+public final class EventLog implements Runnable {
+    private static final int KEPT = 1_000;
+
+    /// An event is stamped up to this much after it happened.
+    static final Duration PERIOD = Duration.ofMillis(250);
+
+    /// An event and when this manager saw it.
+    record Entry(Instant at, ClusterEvent event) {}
+
+    private final LocalNode local;
+    private final InstantSource clock;
+    private final Deque<Entry> entries = new ArrayDeque<>();
+    private @Nullable Watch watch;
+    private @Nullable Store followed;
+
+    public EventLog(LocalNode local, InstantSource clock) {
+        this.local = local;
+        this.clock = clock;
+    }
+
+    /// Collects events until the thread is interrupted.
+    @Override
+    public void run() {
+        try {
+            do {
+                refresh();
+            } while (Deadline.in(PERIOD).pause(PERIOD));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            replace(null);
+        }
+    }
+
+    /// Takes up what has happened since the last call. For one thread.
+    void refresh() {
+        LocalNode.Standing standing = local.standing();
+        Store store = InfoApi.store(standing).orElse(null);
+        if (!Objects.equals(store, followed)) {
+            followed = store;
+            replace(store == null ? null : store.watch(_ -> {}, ClusterEvent.kinds(false)));
+        }
+        if (store != null) {
+            store.read(view -> collect(view, standing instanceof LocalNode.Standing.Leading));
+        }
+    }
+
+    private void replace(@Nullable Watch next) {
+        Watch before;
+        synchronized (this) {
+            before = watch;
+            watch = next;
+            entries.clear();
+        }
+        if (before != null) {
+            before.close();
+        }
+    }
+
+    /// @return how many events are kept
+    private synchronized int collect(View view, boolean leading) {
+        List<Change> changes = watch == null ? null : watch.poll();
+        for (Change change : changes == null ? List.<Change>of() : changes) {
+            ClusterEvent.of(change, view, leading)
+                    .ifPresent(event -> entries.add(new Entry(clock.instant(), event)));
+            if (entries.size() > KEPT) {
+                entries.remove();
+            }
+        }
+        return entries.size();
+    }
+
+    /// All events up to the state of the view, the oldest first.
+    synchronized List<Entry> upTo(View view, boolean leading) {
+        collect(view, leading);
+        return List.copyOf(entries);
+    }
+}

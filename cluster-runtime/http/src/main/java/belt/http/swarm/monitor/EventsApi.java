@@ -1,0 +1,152 @@
+package belt.http.swarm.monitor;
+
+import belt.http.json.JsonWriter;
+import belt.http.relay.Engine;
+import belt.http.relay.EngineForClient;
+import belt.http.server.ApiError;
+import belt.http.server.Exchange;
+import belt.http.server.Permission;
+import belt.http.server.Router;
+import belt.http.swarm.node.InfoApi;
+import belt.http.swarm.node.LocalNode;
+import belt.http.swarm.node.LogTime;
+import belt.store.Change;
+import belt.store.Store;
+import belt.store.View;
+import belt.store.Watch;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+
+/// `GET /events`: the cluster's, on every manager, merged with the engine's.
+public final class EventsApi {
+    private static final Duration CLOCK_POLL_INTERVAL = Duration.ofSeconds(1);
+
+    private final LocalNode local;
+    private final Engine engine;
+    private final EventLog log;
+    private final InstantSource clock;
+
+    public EventsApi(LocalNode local, Engine engine, EventLog log, InstantSource clock) {
+        this.log = log;
+        this.local = local;
+        this.engine = engine;
+        this.clock = clock;
+    }
+
+    public void addTo(Router router) {
+        router.on(Permission.READ, "GET", "/events", (exchange, _) -> events(exchange));
+    }
+
+    private void events(Exchange exchange) throws IOException, InterruptedException {
+        Optional<Instant> since = LogTime.parse(exchange.query().text("since"));
+        Optional<Instant> until = LogTime.parse(exchange.query().text("until"));
+        EventFilter filter = EventFilter.of(exchange);
+        Optional<Store> store = InfoApi.store(local.standing());
+        Thread writer = Thread.currentThread();
+        exchange.whenClientGone(writer::interrupt);
+        Engine.Line out = wholeLines(exchange.stream(200, "application/json"));
+        Thread fromEngine =
+                Thread.ofVirtual().name("engine-events").start(() -> copyEngine(exchange, out));
+        try {
+            if (store.isPresent()) {
+                follow(store.get(), filter, since, until, out);
+            } else {
+                fromEngine.join();
+            }
+            if (until.isPresent()) {
+                fromEngine.join();
+            }
+        } finally {
+            fromEngine.interrupt();
+        }
+    }
+
+    /// Writes the lines of several threads one after another.
+    private static Engine.Line wholeLines(OutputStream out) {
+        var lock = new ReentrantLock();
+        return line -> {
+            lock.lock();
+            try {
+                out.write(line);
+            } finally {
+                lock.unlock();
+            }
+        };
+    }
+
+    /// Sends the same request to the engine.
+    private void copyEngine(Exchange exchange, Engine.Line out) {
+        String query = exchange.rawQuery().isEmpty() ? "" : "?" + exchange.rawQuery();
+        try {
+            engine.lines(new EngineForClient(engine, exchange).versioned("/events" + query), out);
+        } catch (IOException | ApiError e) {
+            // without an engine, or once it stops, only the cluster's events are sent
+        }
+    }
+
+    private void follow(
+            Store store,
+            EventFilter filter,
+            Optional<Instant> since,
+            Optional<Instant> until,
+            Engine.Line out)
+            throws IOException, InterruptedException {
+        var past = new ArrayList<EventLog.Entry>();
+        boolean led = isLeading();
+        Consumer<View> replay = view -> since.ifPresent(_ -> past.addAll(log.upTo(view, led)));
+        try (Watch watch = store.watch(replay, ClusterEvent.kinds(filter.wantsTasks()))) {
+            for (EventLog.Entry each : past) {
+                if (filter.passes(each.event())
+                        && since.filter(each.at()::isBefore).isEmpty()
+                        && until.filter(end -> each.at().isAfter(end.plus(EventLog.PERIOD)))
+                                .isEmpty()) {
+                    out.accept(line(each.event(), each.at()));
+                }
+            }
+            while (until.isEmpty() || clock.instant().isBefore(until.get())) {
+                List<Change> changes = watch.next(CLOCK_POLL_INTERVAL);
+                if (changes == null) {
+                    return;
+                }
+                boolean leading = isLeading();
+                for (Change change : changes) {
+                    Optional<ClusterEvent> event =
+                            store.read(view -> ClusterEvent.of(change, view, leading))
+                                    .filter(filter::passes);
+                    if (event.isPresent()) {
+                        out.accept(line(event.get(), clock.instant()));
+                    }
+                }
+            }
+        }
+    }
+
+    private boolean isLeading() {
+        return local.standing() instanceof LocalNode.Standing.Leading;
+    }
+
+    private static byte[] line(ClusterEvent event, Instant now) {
+        return JsonWriter.bytes(json ->
+                json.object(o -> {
+                    o.text("Type", event.type());
+                    o.text("Action", event.action());
+                    o.object(
+                            "Actor",
+                            a -> {
+                                a.text("ID", event.id());
+                                a.texts("Attributes", event.attributes());
+                            });
+                    o.text("scope", "swarm");
+                    o.number("time", now.getEpochSecond());
+                    o.number("timeNano", Duration.between(Instant.EPOCH, now).toNanos());
+                }));
+    }
+}

@@ -1,0 +1,103 @@
+package belt.http.swarm.monitor;
+
+import belt.http.dto.NetworkJson;
+import belt.http.dto.NodeJson;
+import belt.http.dto.ServiceJson;
+import belt.http.dto.SwarmJson;
+import belt.http.json.JsonWriter;
+import belt.http.server.Exchange;
+import belt.http.server.Permission;
+import belt.http.server.Router;
+import belt.http.swarm.node.LeaderGate;
+import belt.http.swarm.node.LocalNode;
+import belt.model.Edit;
+import belt.model.PastChange;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// `GET /belt/v1/history`: the latest changes that somebody asked for, the oldest first. Specs have the form in which
+/// they are sent to change the object.
+public final class HistoryApi {
+    private final LeaderGate gate;
+
+    public HistoryApi(LeaderGate gate) {
+        this.gate = gate;
+    }
+
+    public void addTo(Router router) {
+        router.on(
+                Permission.READ,
+                "GET",
+                "/belt/v1/history",
+                gate.onLeader((exchange, _, leading) -> list(exchange, leading)));
+    }
+
+    private static void list(Exchange exchange, LocalNode.Standing.Leading leading)
+            throws IOException {
+        List<PastChange> changes = leading.store().read(view -> List.copyOf(view.history()));
+        exchange.longJson(
+                200, json -> json.array(changes, (w, each) -> w.object(o -> write(o, each))));
+    }
+
+    private static void write(JsonWriter o, PastChange change) {
+        o.number("Number", change.number());
+        o.time("At", change.at());
+        o.text("Author", change.author());
+        o.text("Command", change.command());
+        switch (change.edit()) {
+            case Edit.OfService(var id, var before, var after) -> {
+                String name = after != null ? after.name() : before == null ? "" : before.name();
+                object(o, "service", id.value(), name);
+                spec(o, "Before", before, ServiceJson::spec);
+                spec(o, "After", after, ServiceJson::spec);
+            }
+            case Edit.OfNode(var id, var hostname, var before, var after) -> {
+                object(o, "node", id.value(), hostname);
+                spec(o, "Before", before, NodeJson::spec);
+                spec(o, "After", after, NodeJson::spec);
+            }
+            case Edit.OfNetwork(var id, var before, var after) -> {
+                String name = after != null ? after.name() : before == null ? "" : before.name();
+                object(o, "network", id, name);
+                spec(o, "Before", before, NetworkJson::request);
+                spec(o, "After", after, NetworkJson::request);
+            }
+            case Edit.OfFile(var kind, var id, var name, var before, var after) -> {
+                object(o, kind.toString(), id, name);
+                spec(o, "Before", before, (w, labels) -> file(w, name, labels));
+                spec(o, "After", after, (w, labels) -> file(w, name, labels));
+            }
+            case Edit.OfCluster(var before, var after) -> {
+                object(o, "cluster", "", after.name());
+                spec(o, "Before", before, SwarmJson::spec);
+                spec(o, "After", after, SwarmJson::spec);
+            }
+            case Edit.OfLarge(var kind, var name) -> object(o, kind, "", name);
+        }
+    }
+
+    private static void object(JsonWriter o, String kind, String id, String name) {
+        o.text("Kind", kind);
+        o.textIfAny("ID", id);
+        o.text("Name", name);
+    }
+
+    private interface SpecWriter<T> {
+        void write(JsonWriter out, T spec);
+    }
+
+    private static <T> void spec(
+            JsonWriter o, String name, @Nullable T spec, SpecWriter<T> writer) {
+        if (spec != null) {
+            Consumer<JsonWriter> members = w -> writer.write(w, spec);
+            o.object(name, members);
+        }
+    }
+
+    private static void file(JsonWriter o, String name, Edit.Labels labels) {
+        o.text("Name", name);
+        o.texts("Labels", labels.values());
+    }
+}

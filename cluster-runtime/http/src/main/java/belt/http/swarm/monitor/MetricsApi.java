@@ -1,0 +1,166 @@
+package belt.http.swarm.monitor;
+
+import belt.http.dto.MetricsText;
+import belt.http.dto.NodeJson;
+import belt.http.dto.ServiceJson;
+import belt.http.dto.Words;
+import belt.http.json.Json;
+import belt.http.server.Exchange;
+import belt.http.server.Permission;
+import belt.http.server.Router;
+import belt.http.swarm.node.LocalNode;
+import belt.http.swarm.node.OwnInfo;
+import belt.http.swarm.service.TaskCounts;
+import belt.model.Node;
+import belt.model.Service;
+import belt.model.ServiceMode;
+import belt.model.Task;
+import belt.model.TaskState;
+import belt.store.View;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// `GET /metrics` for Prometheus: this node, its part in the Raft group, and on the leader the whole cluster, so that a
+/// sum over all nodes counts nothing twice.
+public final class MetricsApi {
+    private final LocalNode local;
+    private final OwnInfo own;
+
+    public MetricsApi(LocalNode local, OwnInfo own) {
+        this.local = local;
+        this.own = own;
+    }
+
+    public void addTo(Router router) {
+        router.on(Permission.READ, "GET", "/metrics", (exchange, _) -> metrics(exchange));
+    }
+
+    private void metrics(Exchange exchange) {
+        var text = new MetricsText();
+        LocalNode.Standing standing = local.standing();
+        node(text, standing);
+        local.measure(text);
+        ProcessMetrics.write(text);
+        if (local.raft() instanceof Json.Obj(var raft) && !raft.isEmpty()) {
+            raft(text, raft);
+        }
+        if (standing instanceof LocalNode.Standing.Leading(var store, _)) {
+            store.read(view -> {
+                cluster(text, view);
+                return true;
+            });
+        }
+        exchange.send(200, MetricsText.TYPE, text.bytes());
+    }
+
+    private void node(MetricsText text, LocalNode.Standing standing) {
+        LocalNode.Facts facts = local.facts();
+        text.gauge("belt_build_info", "The version of beltd.")
+                .value(1, "version", own.beltVersion());
+        text.gauge("belt_node_info", "This node in its cluster.")
+                .value(
+                        1,
+                        "hostname",
+                        own.hostname(),
+                        "node_id",
+                        facts.id() == null ? "" : facts.id().value(),
+                        "role",
+                        facts.manager() ? "manager" : "worker",
+                        "state",
+                        Words.of(facts.state()));
+        text.gauge("belt_node_leader", "Whether this node leads the cluster.")
+                .value(standing instanceof LocalNode.Standing.Leading ? 1 : 0);
+        local.certificateEnd()
+                .ifPresent(end ->
+                        text.gauge(
+                                        "belt_node_certificate_expiry_timestamp_seconds",
+                                        "When this node's certificate in the cluster expires.")
+                                .value(end.getEpochSecond()));
+    }
+
+    private static void raft(MetricsText text, Map<String, Json> raft) {
+        text.gauge("belt_raft_term", "The current term.").value(number(raft.get("Term")));
+        text.gauge("belt_raft_committed_index", "The last entry known to be committed.")
+                .value(number(raft.get("Committed")));
+        text.gauge("belt_raft_applied_index", "The last entry in the store.")
+                .value(number(raft.get("Applied")));
+        text.gauge("belt_raft_disk_bytes", "The size of the log and its snapshots.")
+                .value(number(raft.get("DiskBytes")));
+        text.gauge(
+                "belt_raft_peer_reachable",
+                "Whether another manager answers the leader; 1 on followers.");
+        if (raft.get("Peers") instanceof Json.Arr(var peers)) {
+            for (Json peer : peers) {
+                if (peer instanceof Json.Obj(var members)
+                        && members.get("ID") instanceof Json.Text(var id)) {
+                    boolean reachable =
+                            members.get("Reachable") instanceof Json.Bool(var value) && value;
+                    text.value(reachable ? 1 : 0, "node_id", id);
+                }
+            }
+        }
+    }
+
+    private static long number(@Nullable Json json) {
+        return json instanceof Json.Num(var digits) ? Long.parseLong(digits) : -1;
+    }
+
+    private static void cluster(MetricsText text, View view) {
+        var nodes = new TreeMap<String, Integer>();
+        for (Node node : view.nodes()) {
+            nodes.merge(
+                    Words.of(node.spec().role())
+                            + " "
+                            + Words.of(NodeJson.status(node).state())
+                            + " "
+                            + Words.of(node.spec().availability()),
+                    1,
+                    Integer::sum);
+        }
+        text.gauge("belt_cluster_nodes", "Nodes of the cluster; on the leader only.");
+        nodes.forEach((key, count) -> {
+            String[] words = key.split(" ");
+            text.value(count, "role", words[0], "state", words[1], "availability", words[2]);
+        });
+        var tasks = new TreeMap<TaskState, Integer>();
+        int waiting = 0;
+        for (Task task : view.tasks()) {
+            tasks.merge(task.state(), 1, Integer::sum);
+            if (task.nodeId() == null && !task.desired().after(TaskState.COMPLETE)) {
+                waiting++;
+            }
+        }
+        text.gauge("belt_scheduler_waiting_tasks", "Tasks without a node; on the leader only.")
+                .value(waiting);
+        text.gauge("belt_cluster_tasks", "Tasks by their state; on the leader only.");
+        tasks.forEach((state, count) -> text.value(count, "state", Words.of(state)));
+        services(text, view);
+    }
+
+    private static void services(MetricsText text, View view) {
+        var counts = new LinkedHashMap<Service, ServiceJson.Counts>();
+        view.services().forEach(each -> counts.put(each, TaskCounts.of(view, each)));
+        text.gauge(
+                "belt_service_tasks_running",
+                "Running tasks of a service on nodes that answer; on the leader only.");
+        counts.forEach((service, count) ->
+                text.value(
+                        count.running(), "service", service.spec().name(), "mode", mode(service)));
+        text.gauge(
+                "belt_service_tasks_desired",
+                "Tasks that a service is to have; on the leader only.");
+        counts.forEach((service, count) ->
+                text.value(
+                        count.desired(), "service", service.spec().name(), "mode", mode(service)));
+    }
+
+    private static String mode(Service service) {
+        return switch (service.spec().mode()) {
+            case ServiceMode.Replicated _ -> "replicated";
+            case ServiceMode.Global _ -> "global";
+            case ServiceMode.ReplicatedJob _, ServiceMode.GlobalJob _ -> "job";
+        };
+    }
+}

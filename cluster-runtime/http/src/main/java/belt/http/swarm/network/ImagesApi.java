@@ -1,0 +1,107 @@
+package belt.http.swarm.network;
+
+import belt.http.json.Json;
+import belt.http.relay.Engine;
+import belt.http.relay.EngineForClient;
+import belt.http.server.ApiError;
+import belt.http.server.ApiHandler;
+import belt.http.server.Exchange;
+import belt.http.server.Permission;
+import belt.http.server.Router;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// `GET /distribution/{image}/json`, which clients request before they create a service. An image that exists only on
+/// the nodes is in no registry; with an unreachable registry the engine would take half a minute for the same result, a
+/// warning of the client.
+public final class ImagesApi {
+    private static final int REGISTRY_TIMEOUT_SECONDS = 8;
+
+    private final Engine engine;
+    private final ApiHandler passThrough;
+
+    public ImagesApi(Engine engine, ApiHandler passThrough) {
+        this.engine = engine;
+        this.passThrough = passThrough;
+    }
+
+    public void addTo(Router router) {
+        router.on(Permission.DEPLOY, "GET", "/distribution/{name...}/json", this::distribution);
+    }
+
+    private void distribution(Exchange exchange, List<String> parts)
+            throws IOException, InterruptedException {
+        String name = parts.getFirst();
+        if (!engine.isConfigured()) {
+            throw ApiError.notFound("no engine on this node can ask a registry for " + name);
+        }
+        Optional<Json> image = engine.find("/images/" + path(name) + "/json");
+        if (image.isPresent() && !cameFromRegistry(name, image.get(), exchange)) {
+            throw ApiError.notFound(name + " is on this node only and in no registry");
+        }
+        if (exchange.header("X-Registry-Auth") != null) {
+            passThrough.answer(exchange); // the engine needs the credentials
+            return;
+        }
+        Engine.Answer answer = ask(name, exchange);
+        exchange.send(answer.status(), "application/json", answer.json().bytes());
+    }
+
+    private Engine.Answer ask(String name, Exchange exchange)
+            throws IOException, InterruptedException {
+        Callable<Engine.Answer> question =
+                () ->
+                        new EngineForClient(engine, exchange)
+                                .getWithCredentials("/distribution/" + path(name) + "/json");
+        FutureTask<Engine.Answer> asked = new FutureTask<>(question);
+        Thread thread = Thread.ofVirtual().name("registry").start(asked);
+        try {
+            return asked.get(REGISTRY_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            thread.interrupt(); // closes the connection, so that the engine stops
+            throw new ApiError(
+                    504,
+                    "the registry of "
+                            + name
+                            + " did not answer within "
+                            + REGISTRY_TIMEOUT_SECONDS
+                            + " s");
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof ApiError problem) {
+                throw problem;
+            }
+            throw new IOException("the engine did not answer about " + name, e.getCause());
+        }
+    }
+
+    /// The engine's classic store has digests only for pulled and pushed images. That of containerd gives every image its
+    /// id as digest, so the registry is asked whether it has this very image, and not just one of its name.
+    private boolean cameFromRegistry(String name, Json image, Exchange exchange)
+            throws IOException, InterruptedException {
+        if (!(image instanceof Json.Obj(var members))
+                || !(members.get("RepoDigests") instanceof Json.Arr(var digests))
+                || digests.isEmpty()) {
+            return false;
+        }
+        String byId = "@" + NetworkAnswers.text(image, "Id");
+        boolean containerd =
+                digests.getFirst() instanceof Json.Text(var digest) && digest.endsWith(byId);
+        if (!containerd || name.contains("@")) {
+            return true;
+        }
+        String repository = name.replaceFirst(":[^:/]*$", "");
+        return ask(repository + byId, exchange).status() == 200;
+    }
+
+    private static String path(String name) {
+        return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("%2F", "/");
+    }
+}

@@ -1,0 +1,125 @@
+package belt.http.swarm.network;
+
+import belt.http.json.Json;
+import belt.http.relay.Engine;
+import belt.http.server.ApiError;
+import belt.http.server.Exchange;
+import belt.http.swarm.node.LeaderGate;
+import belt.http.swarm.node.LocalNode;
+import belt.model.NetworkSpec;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.Set;
+
+/// Distinguishes the cluster's networks from those of this node's engine. For a cluster network in use on a node, the
+/// engine has a network of its own, the stand-in, with the label {@link #LABEL}.
+public final class NetworkFinder {
+    /// Label of a stand-in: the id of the cluster network.
+    static final String LABEL = "belt.network";
+
+    static final Set<String> ON_EVERY_NODE = Set.of("bridge", "host", "none");
+
+    private final LeaderGate gate;
+    private final LocalNode local;
+    private final Engine engine;
+
+    public NetworkFinder(LeaderGate gate, LocalNode local, Engine engine) {
+        this.gate = gate;
+        this.local = local;
+        this.engine = engine;
+    }
+
+    static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /// Nodes outside a cluster only have their engine's networks.
+    boolean isOutside() {
+        return local.standing() instanceof LocalNode.Standing.NotMember;
+    }
+
+    /// The cluster network with this name or id, as returned by the leader. An engine network takes precedence over one
+    /// that only matches by id prefix.
+    ///
+    /// @param query with `?`, or empty
+    Optional<Json> find(String name, String query, Exchange exchange)
+            throws IOException, InterruptedException {
+        if (ON_EVERY_NODE.contains(name) || isOutside()) {
+            return Optional.empty();
+        }
+        Optional<Json> found;
+        try {
+            found =
+                    gate.find(
+                            ClusterNetworksApi.PATH + "/" + encode(name) + query,
+                            store -> ClusterNetworksApi.inspect(store, exchange, name));
+        } catch (ApiError e) {
+            if (e.status() == 404) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+        return found.filter(each ->
+                NetworkAnswers.text(each, "Id").equals(name)
+                        || NetworkAnswers.text(each, "Name").equalsIgnoreCase(name)
+                        || engine.find("/networks/" + encode(name)).isEmpty());
+    }
+
+    /// The engine's stand-in for a cluster network.
+    ///
+    /// @param id the cluster network's
+    Optional<Json> standIn(String id) {
+        String filter = "{\"label\":[\"" + LABEL + "=" + id + "\"]}";
+        return engine.find("/networks?filters=" + encode(filter))
+                .flatMap(list -> NetworkAnswers.elements(list).stream().findFirst());
+    }
+
+    /// Whether the engine has a network with this name or id that is not a stand-in.
+    boolean isOfEngine(String name) {
+        return engine.find("/networks/" + encode(name))
+                .filter(each -> NetworkAnswers.label(each, LABEL).isEmpty())
+                .isPresent();
+    }
+
+    private Optional<Json> standInNamed(String name) {
+        return engine.find("/networks/" + encode(name))
+                .filter(each -> !NetworkAnswers.label(each, LABEL).isEmpty());
+    }
+
+    /// Whether this node cannot query the leader. It then knows the cluster's networks only from its stand-ins.
+    boolean isWorker() {
+        return local.standing() instanceof LocalNode.Standing.Worker;
+    }
+
+    /// The cluster network with this name or id, as far as a worker knows it.
+    Optional<Json> findOnWorker(String name) {
+        return isWorker()
+                ? standInNamed(name)
+                        .or(() ->
+                                standIn(name)
+                                        .flatMap(each ->
+                                                standInNamed(NetworkAnswers.text(each, "Id"))))
+                        .map(NetworkFinder::asCluster)
+                : Optional.empty();
+    }
+
+    /// The cluster network of a stand-in.
+    static Json asCluster(Json standIn) {
+        var members = new LinkedHashMap<String, Json>();
+        if (standIn instanceof Json.Obj(var own)) {
+            members.putAll(own);
+        }
+        members.put("Id", new Json.Text(NetworkAnswers.label(standIn, LABEL)));
+        members.put("Scope", new Json.Text("swarm"));
+        members.put("Driver", new Json.Text(NetworkSpec.OVERLAY));
+        if (members.get("Labels") instanceof Json.Obj(var labels)) {
+            var others = new LinkedHashMap<>(labels);
+            others.remove(LABEL);
+            members.put("Labels", new Json.Obj(others));
+        }
+        return new Json.Obj(members);
+    }
+}

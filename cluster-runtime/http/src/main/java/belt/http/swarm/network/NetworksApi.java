@@ -1,0 +1,302 @@
+package belt.http.swarm.network;
+
+import static belt.http.swarm.network.NetworkAnswers.elements;
+import static belt.http.swarm.network.NetworkAnswers.label;
+import static belt.http.swarm.network.NetworkAnswers.text;
+import static belt.http.swarm.network.NetworkFinder.LABEL;
+import static belt.http.swarm.network.NetworkFinder.ON_EVERY_NODE;
+import static belt.http.swarm.network.NetworkFinder.encode;
+
+import belt.http.check.NetworkCheck;
+import belt.http.dto.Fields;
+import belt.http.dto.NetworkSpecReader;
+import belt.http.json.Json;
+import belt.http.json.JsonWriter;
+import belt.http.relay.Engine;
+import belt.http.relay.EngineForClient;
+import belt.http.server.ApiError;
+import belt.http.server.ApiHandler;
+import belt.http.server.Exchange;
+import belt.http.server.Permission;
+import belt.http.server.Router;
+import belt.http.swarm.node.Filters;
+import belt.http.swarm.node.LeaderGate;
+import belt.http.swarm.node.LocalNode;
+import belt.http.swarm.node.Lookup;
+import belt.model.Network;
+import belt.model.NetworkSpec;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// `/networks`: the cluster's, together with those of this node's engine. Clients see the cluster's networks instead of
+/// the engine's stand-ins ({@link NetworkFinder}).
+public final class NetworksApi {
+    private static final int BODY_LIMIT_BYTES = 4 << 20;
+    private static final Set<String> PRUNE_FILTERS = Set.of("label", "label!", "until");
+
+    private final LeaderGate gate;
+    private final LocalNode local;
+    private final Engine engine;
+    private final NetworkFinder finder;
+    private final Attachments attachments;
+    private final ApiHandler passThrough;
+
+    public NetworksApi(
+            LeaderGate gate,
+            LocalNode local,
+            Engine engine,
+            NetworkFinder finder,
+            Attachments attachments,
+            ApiHandler passThrough) {
+        this.gate = gate;
+        this.local = local;
+        this.engine = engine;
+        this.finder = finder;
+        this.attachments = attachments;
+        this.passThrough = passThrough;
+    }
+
+    public void addTo(Router router) {
+        router.on(Permission.READ, "GET", "/networks", (exchange, _) -> list(exchange))
+                .on(Permission.DEPLOY, "POST", "/networks/create", this::create)
+                .on(Permission.DEPLOY, "POST", "/networks/prune", (exchange, _) -> prune(exchange))
+                .on(Permission.READ, "GET", "/networks/{id}", this::inspect)
+                .on(Permission.DEPLOY, "DELETE", "/networks/{id}", this::remove);
+    }
+
+    private static String query(Exchange exchange) {
+        return exchange.rawQuery().isEmpty() ? "" : "?" + exchange.rawQuery();
+    }
+
+    // ---- reading
+
+    private void list(Exchange exchange) throws IOException, InterruptedException {
+        if (finder.isOutside()) {
+            passThrough.answer(exchange);
+            return;
+        }
+        List<Json> all = new ArrayList<>();
+        Optional<Json> ours =
+                gate.find(
+                        ClusterNetworksApi.PATH + query(exchange),
+                        store -> ClusterNetworksApi.list(store, exchange));
+        ours.ifPresent(each -> all.addAll(elements(each)));
+        if (engine.isConfigured()) {
+            Engine.Answer answer =
+                    ask(
+                            new EngineForClient(engine, exchange)
+                                    .versioned("/networks" + query(exchange)));
+            if (answer.status() >= 400 && answer.status() != 503) {
+                exchange.send(answer.status(), "application/json", answer.bytes());
+                return;
+            }
+            if (answer.status() == 200) {
+                for (Json each : elements(answer.json())) {
+                    if (label(each, LABEL).isEmpty()) {
+                        all.add(each);
+                    } else if (finder.isWorker()) {
+                        all.add(NetworkFinder.asCluster(each));
+                    }
+                }
+            }
+        }
+        exchange.send(200, "application/json", new Json.Arr(all).bytes());
+    }
+
+    /// If the engine does not respond, the cluster's networks are still shown.
+    private Engine.Answer ask(String target) throws IOException {
+        try {
+            return engine.get(target);
+        } catch (ApiError e) {
+            return new Engine.Answer(e.status(), ByteBuffer.allocate(0));
+        }
+    }
+
+    private void inspect(Exchange exchange, List<String> parts)
+            throws IOException, InterruptedException {
+        String name = parts.getFirst();
+        String scope = exchange.query().text("scope");
+        if (scope.equals("swarm") && ON_EVERY_NODE.contains(name)) {
+            exchange.json(200, json -> onEveryNode(json, name));
+            return;
+        }
+        Optional<Json> ours =
+                scope.equals("local")
+                        ? Optional.empty()
+                        : finder.find(name, query(exchange), exchange)
+                                .or(() -> finder.findOnWorker(name));
+        if (ours.isPresent()) {
+            exchange.send(200, "application/json", withContainers(ours.get()).bytes());
+        } else if (scope.equals("swarm") && !finder.isOutside()) {
+            throw notFound(name);
+        } else {
+            askEngine(exchange, name);
+        }
+    }
+
+    private static ApiError notFound(String name) {
+        return ApiError.notFound("network " + name + " not found");
+    }
+
+    /// Forwards a request for a network that is not the cluster's to the engine.
+    private void askEngine(Exchange exchange, String name)
+            throws IOException, InterruptedException {
+        if (!engine.isConfigured() && !finder.isOutside()) {
+            throw notFound(name);
+        }
+        passThrough.answer(exchange);
+    }
+
+    /// The containers of this node, which only its engine knows.
+    private Json withContainers(Json network) {
+        Optional<Json> own =
+                finder.standIn(text(network, "Id"))
+                        .flatMap(each -> engine.find("/networks/" + encode(text(each, "Id"))));
+        if (own.isEmpty()
+                || !(own.get() instanceof Json.Obj(var members))
+                || !(members.get("Containers") instanceof Json.Obj containers)
+                || !(network instanceof Json.Obj(var ours))) {
+            return network;
+        }
+        Map<String, Json> merged = new LinkedHashMap<>(ours);
+        merged.put("Containers", containers);
+        return new Json.Obj(merged);
+    }
+
+    private static void onEveryNode(JsonWriter json, String name) {
+        json.object(o -> {
+            o.text("Name", name);
+            o.text("Id", name); // the same on every node, unlike the engines' own ids
+            o.text("Created", "0001-01-01T00:00:00Z");
+            o.text("Scope", "swarm");
+            o.text("Driver", name.equals("none") ? "null" : name);
+        });
+    }
+
+    // ---- changing
+
+    private void create(Exchange exchange, List<String> parts)
+            throws IOException, InterruptedException {
+        Optional<Fields> body = fields(exchange.body(BODY_LIMIT_BYTES));
+        if (body.isPresent() && NetworkSpecReader.isForCluster(body.get())) {
+            if (local.standing() instanceof LocalNode.Standing.Worker) {
+                throw new ApiError(
+                        403,
+                        "Cannot create a multi-host network from a worker node. Please create the"
+                                + " network from a manager node.");
+            }
+            gate.onLeader(NetworksApi::createHere).answer(exchange, parts);
+            return;
+        }
+        String name = body.map(each -> each.text("Name")).orElse("");
+        if (!name.isEmpty() && isNameOfCluster(name, exchange)) {
+            throw new ApiError(409, "network with name " + name + " already exists");
+        }
+        passThrough.answer(exchange);
+    }
+
+    private boolean isNameOfCluster(String name, Exchange exchange)
+            throws IOException, InterruptedException {
+        return finder.find(name, "", exchange)
+                .filter(each -> text(each, "Name").equalsIgnoreCase(name))
+                .isPresent();
+    }
+
+    private static Optional<Fields> fields(byte[] body) {
+        try {
+            return Optional.of(Fields.parse(body));
+        } catch (ApiError e) {
+            return Optional.empty(); // the engine reports the error more precisely
+        }
+    }
+
+    private static void createHere(
+            Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
+            throws IOException, InterruptedException {
+        NetworkSpec spec = NetworkSpecReader.read(Fields.parse(exchange.body(BODY_LIMIT_BYTES)));
+        NetworkCheck.check(spec);
+        Network network = cluster.control().createNetwork(spec);
+        exchange.json(
+                201,
+                json ->
+                        json.object(o -> {
+                            o.text("Id", network.id());
+                            o.text("Warning", NetworkCheck.warning(network));
+                        }));
+    }
+
+    private void remove(Exchange exchange, List<String> parts)
+            throws IOException, InterruptedException {
+        boolean ours =
+                finder.find(parts.getFirst(), "", exchange)
+                        .or(() -> finder.findOnWorker(parts.getFirst()))
+                        .isPresent();
+        if (!ours) {
+            askEngine(exchange, parts.getFirst());
+            return;
+        }
+        giveBack();
+        gate.onLeader(
+                        (_, _, cluster) -> {
+                            String id =
+                                    cluster.store()
+                                            .read(view -> Lookup.network(view, parts.getFirst()))
+                                            .id();
+                            cluster.control().removeNetwork(id);
+                            exchange.empty(204);
+                        })
+                .answer(exchange, parts);
+    }
+
+    /// Releases the networks of containers that were just removed from this node.
+    private void giveBack() throws InterruptedException {
+        try {
+            attachments.reconcile();
+        } catch (IOException | ApiError e) {
+            // the leader's state decides
+        }
+    }
+
+    /// Excludes stand-ins from the engine's prune: beltd removes them once they are not needed.
+    private void prune(Exchange exchange) throws IOException, InterruptedException {
+        if (finder.isOutside()) {
+            passThrough.answer(exchange);
+            return;
+        }
+        List<Json> removed = new ArrayList<>();
+        if (engine.isConfigured()) {
+            String filters = Filters.parse(exchange, PRUNE_FILTERS).with("label!", LABEL).text();
+            Engine.Answer answer = engine.post("/networks/prune?filters=" + encode(filters));
+            if (answer.status() != 200) {
+                exchange.send(answer.status(), "application/json", answer.bytes());
+                return;
+            }
+            if (answer.json() instanceof Json.Obj(var members)
+                    && members.get("NetworksDeleted") instanceof Json.Arr(var names)) {
+                removed.addAll(names);
+            }
+        }
+        gate.ask(
+                        "POST",
+                        ClusterNetworksApi.PATH + "/prune" + query(exchange),
+                        null,
+                        cluster -> ClusterNetworksApi.prune(cluster, exchange))
+                .ifPresent(names -> removed.addAll(elements(names)));
+        exchange.send(
+                200,
+                "application/json",
+                new Json.Obj(
+                                Map.of(
+                                        "NetworksDeleted",
+                                        removed.isEmpty()
+                                                ? new Json.Null()
+                                                : new Json.Arr(removed)))
+                        .bytes());
+    }
+}

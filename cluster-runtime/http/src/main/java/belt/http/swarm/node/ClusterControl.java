@@ -1,0 +1,129 @@
+package belt.http.swarm.node;
+
+import belt.core.Bytes;
+import belt.model.AttachedContainer;
+import belt.model.ClusterSpec;
+import belt.model.FileSpec;
+import belt.model.JoinTicket;
+import belt.model.Network;
+import belt.model.NetworkSpec;
+import belt.model.NodeFit;
+import belt.model.NodeId;
+import belt.model.NodeSpec;
+import belt.model.OperatorCertificate;
+import belt.model.Service;
+import belt.model.ServiceId;
+import belt.model.ServiceSpec;
+import belt.model.SigningCa;
+import belt.model.StoredFile;
+import belt.model.Task;
+import belt.store.View;
+import java.util.List;
+import java.util.Map;
+
+/// Changes the cluster's state, on its leader. Requests are already validated on their own; checks that need the state
+/// (versions, names in use, quorum) are made by the implementation, which throws a {@link belt.core.BeltException}
+/// whose message is the text for the client. Calls block until the change is committed and can be read from the store.
+public interface ClusterControl {
+    /// Stores a new service.
+    ServiceId createService(ServiceSpec spec);
+
+    /// Replaces a service's spec.
+    ///
+    /// @param version the version that the client saw
+    void updateService(ServiceId id, long version, ServiceSpec spec);
+
+    /// Restores a service's previous spec.
+    ///
+    /// @param version the version that the client saw
+    void rollbackService(ServiceId id, long version);
+
+    /// Removes a service; its tasks stop later.
+    void removeService(ServiceId id);
+
+    /// Whether a task matches its service's current spec, so that an update keeps it.
+    boolean isUpToDate(View view, Service service, Task task);
+
+    /// What the scheduler says about each node for a service's tasks, the nearest miss first.
+    List<NodeFit> placement(Service service);
+
+    /// Replaces a node's spec.
+    ///
+    /// @param version the version that the client saw
+    void updateNode(NodeId id, long version, NodeSpec spec);
+
+    /// Removes a node from the cluster.
+    ///
+    /// @param force even if it is READY
+    void removeNode(NodeId id, boolean force);
+
+    /// Accepts a waiting node; has no effect on an accepted one.
+    void acceptNode(NodeId id);
+
+    /// Creates a join ticket, or changes it; its recorded uses are kept.
+    void putTicket(JoinTicket ticket);
+
+    /// Revokes a join ticket; has no effect if there is none.
+    void removeTicket(String id);
+
+    /// Adds an operator's certificate; has no effect if it is known.
+    void addOperator(OperatorCertificate certificate);
+
+    /// Revokes an operator's certificate: every node refuses it from then on.
+    ///
+    /// @param serial its serial number
+    void revokeOperator(String serial);
+
+    /// Stores a secret or config.
+    ///
+    /// @return its id
+    String createFile(FileSpec spec);
+
+    /// Replaces the labels of a secret or config.
+    ///
+    /// @param version the version that the client saw
+    void relabelFile(String id, long version, Map<String, String> labels);
+
+    /// Removes a secret or config that no service uses.
+    void removeFile(String id);
+
+    /// The content of a secret or config.
+    Bytes fileContent(StoredFile file);
+
+    /// Stores a network.
+    ///
+    /// @return the network with its subnets
+    Network createNetwork(NetworkSpec spec);
+
+    /// Removes an unused network.
+    void removeNetwork(String id);
+
+    /// Assigns addresses on a network to a container without a service.
+    ///
+    /// @param wanted with the requested addresses, or none
+    /// @return with the assigned addresses
+    AttachedContainer attachContainer(AttachedContainer wanted);
+
+    /// Releases the addresses of such containers.
+    ///
+    /// @param ids of the attachments
+    void detachContainers(List<String> ids);
+
+    /// Secrets that a request replaces.
+    ///
+    /// @param worker the workers' join token
+    /// @param manager the managers' join token
+    /// @param unlockKey the key of locked managers
+    /// @param ca the CA to use from now on
+    record Rotation(boolean worker, boolean manager, boolean unlockKey, SigningCa ca) {
+        public static final Rotation NONE = new Rotation(false, false, false, SigningCa.NONE);
+    }
+
+    /// Replaces the cluster's spec, and on request rotates secrets.
+    ///
+    /// @param version the version that the client saw
+    void updateCluster(long version, ClusterSpec spec, Rotation rotation);
+
+    /// The voting managers, each with whether the leader heard from it recently.
+    Map<NodeId, Boolean> managers();
+}

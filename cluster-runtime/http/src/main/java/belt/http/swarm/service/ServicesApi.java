@@ -1,0 +1,179 @@
+package belt.http.swarm.service;
+
+import belt.core.Secret;
+import belt.http.check.ServiceCheck;
+import belt.http.dto.OlderClient;
+import belt.http.dto.ServiceDefaults;
+import belt.http.dto.ServiceJson;
+import belt.http.dto.ServiceSpecReader;
+import belt.http.dto.Words;
+import belt.http.server.ApiError;
+import belt.http.server.Exchange;
+import belt.http.server.Permission;
+import belt.http.server.Router;
+import belt.http.swarm.node.Filters;
+import belt.http.swarm.node.LeaderGate;
+import belt.http.swarm.node.LocalNode;
+import belt.http.swarm.node.Lookup;
+import belt.http.swarm.node.Requests;
+import belt.model.Service;
+import belt.model.ServiceId;
+import belt.model.ServiceSpec;
+import belt.store.View;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// `/services`.
+public final class ServicesApi {
+    private static final Set<String> FILTERS = Set.of("id", "name", "label", "mode", "runtime");
+    private static final Set<String> MODES =
+            Set.of("replicated", "global", "replicated-job", "global-job");
+
+    private final LeaderGate gate;
+    private final RandomName names;
+
+    public ServicesApi(LeaderGate gate, RandomName names) {
+        this.gate = gate;
+        this.names = names;
+    }
+
+    public void addTo(Router router) {
+        router.on(Permission.READ, "GET", "/services", gate.onLeader(this::list))
+                .on(Permission.DEPLOY, "POST", "/services/create", gate.onLeader(this::create))
+                .on(Permission.READ, "GET", "/services/{id}", gate.onLeader(this::inspect))
+                .on(Permission.DEPLOY, "POST", "/services/{id}/update", gate.onLeader(this::update))
+                .on(Permission.DEPLOY, "DELETE", "/services/{id}", gate.onLeader(this::remove));
+    }
+
+    private record Row(Service service, ServiceJson.@Nullable Counts counts) {}
+
+    private void list(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
+            throws IOException {
+        Filters filters = Filters.parse(exchange, FILTERS);
+        for (String mode : filters.all("mode")) {
+            if (!MODES.contains(mode)) {
+                throw ApiError.badRequest("invalid mode filter: '" + mode + "'");
+            }
+        }
+        boolean counted = exchange.query().strictFlag("status") && !exchange.version().before(41);
+        List<Row> rows =
+                cluster.store()
+                        .read(view ->
+                                view.services().stream()
+                                        .filter(each -> matches(each, filters))
+                                        .map(each -> row(view, each, counted))
+                                        .toList());
+        exchange.longJson(
+                200,
+                json ->
+                        json.array(
+                                rows,
+                                (o, row) -> ServiceJson.write(o, row.service(), row.counts())));
+    }
+
+    private static Row row(View view, Service service, boolean counted) {
+        return new Row(service, counted ? TaskCounts.of(view, service) : null);
+    }
+
+    private static boolean matches(Service service, Filters filters) {
+        ServiceSpec spec = service.spec();
+        return filters.prefix("id", service.id().value())
+                && filters.prefix("name", spec.name())
+                && filters.labels("label", spec.labels())
+                && filters.any("mode", mode -> mode.equals(Words.of(spec.mode())))
+                && filters.any("runtime", word -> TasksApi.isRuntime(word, spec.task()));
+    }
+
+    private void create(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
+            throws IOException, InterruptedException {
+        ServiceSpec sent = read(exchange);
+        ServiceSpec spec = sent.name().isEmpty() ? sent.withName(names.next()) : sent;
+        ServiceCheck.check(spec);
+        NodePorts.check(spec, null);
+        ServiceId id =
+                cluster.control().createService(spec.withRegistryAuth(registryAuth(exchange)));
+        exchange.json(
+                201,
+                json ->
+                        json.object(o -> {
+                            o.text("ID", id.value());
+                            o.nothing("Warnings");
+                        }));
+    }
+
+    private static ServiceSpec read(Exchange exchange) throws IOException, InterruptedException {
+        return OlderClient.drop(
+                ServiceSpecReader.read(Requests.body(exchange)), exchange.version());
+    }
+
+    private void inspect(
+            Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) {
+        boolean defaults = exchange.query().strictFlag("insertDefaults");
+        Service service = cluster.store().read(view -> Lookup.service(view, parts.getFirst()));
+        exchange.json(
+                200,
+                json -> ServiceJson.write(json, defaults ? withDefaults(service) : service, null));
+    }
+
+    private static Service withDefaults(Service service) {
+        return service.withSameSpec(ServiceDefaults.insert(service.spec()));
+    }
+
+    private void update(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
+            throws IOException, InterruptedException {
+        long version = Requests.version(exchange, "service");
+        boolean back = wantsRollback(exchange.query().text("rollback"));
+        ServiceSpec sent = read(exchange);
+        Service service = cluster.store().read(view -> Lookup.service(view, parts.getFirst()));
+        if (back) {
+            cluster.control().rollbackService(service.id(), version);
+        } else {
+            // Docker gives a spec without a name a random one, then rejects it as a rename
+            ServiceSpec spec = sent.name().isEmpty() ? sent.withName(service.spec().name()) : sent;
+            ServiceCheck.check(spec);
+            NodePorts.check(spec, service.spec());
+            Secret sentAuth = registryAuth(exchange);
+            Secret auth = sentAuth == null ? keptAuth(exchange, service) : sentAuth;
+            cluster.control().updateService(service.id(), version, spec.withRegistryAuth(auth));
+        }
+        exchange.json(200, json -> json.object(o -> o.nothing("Warnings")));
+    }
+
+    /// The credentials from the client's `--with-registry-auth`; the nodes pull with them.
+    private static @Nullable Secret registryAuth(Exchange exchange) {
+        String sent = exchange.header("X-Registry-Auth");
+        return sent == null || sent.isEmpty() ? null : Secret.of(sent);
+    }
+
+    /// The current credentials of a service that is updated without new ones.
+    private static @Nullable Secret keptAuth(Exchange exchange, Service service) {
+        String from = exchange.query().text("registryAuthFrom");
+        return switch (from) {
+            case "", "spec" -> service.spec().registryAuth();
+            case "previous-spec" -> {
+                ServiceSpec previous = service.previousSpec();
+                if (previous == null) {
+                    throw new ApiError(500, "service does not have a previous spec");
+                }
+                yield previous.registryAuth();
+            }
+            default -> throw new ApiError(500, "unsupported registryAuthFrom value");
+        };
+    }
+
+    private static boolean wantsRollback(String option) {
+        return switch (option) {
+            case "", "none" -> false;
+            case "previous" -> true;
+            default -> throw new ApiError(500, "unrecognized rollback option " + option);
+        };
+    }
+
+    private void remove(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) {
+        ServiceId id = cluster.store().read(view -> Lookup.service(view, parts.getFirst())).id();
+        cluster.control().removeService(id);
+        exchange.empty(200);
+    }
+}

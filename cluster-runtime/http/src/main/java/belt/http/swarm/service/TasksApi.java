@@ -1,0 +1,164 @@
+package belt.http.swarm.service;
+
+import belt.http.dto.TaskJson;
+import belt.http.dto.Words;
+import belt.http.server.Exchange;
+import belt.http.server.Permission;
+import belt.http.server.Router;
+import belt.http.swarm.node.Filters;
+import belt.http.swarm.node.LeaderGate;
+import belt.http.swarm.node.LocalNode;
+import belt.http.swarm.node.Lookup;
+import belt.model.Network;
+import belt.model.NodeId;
+import belt.model.ServiceId;
+import belt.model.ServiceSpec;
+import belt.model.Task;
+import belt.model.TaskSpec;
+import belt.model.TaskState;
+import belt.store.View;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// `/tasks`.
+public final class TasksApi {
+    private static final Set<String> FILTERS =
+            Set.of(
+                    "id",
+                    "name",
+                    "label",
+                    "service",
+                    "node",
+                    "desired-state",
+                    "runtime",
+                    "_up-to-date");
+    private static final Set<String> STATES =
+            Arrays.stream(TaskState.values()).map(Words::of).collect(Collectors.toSet());
+
+    private final LeaderGate gate;
+
+    public TasksApi(LeaderGate gate) {
+        this.gate = gate;
+    }
+
+    public void addTo(Router router) {
+        router.on(Permission.READ, "GET", "/tasks", gate.onLeader(this::list))
+                .on(Permission.READ, "GET", "/tasks/{id}", gate.onLeader(this::inspect));
+    }
+
+    private record Row(Task task, @Nullable ServiceSpec spec, List<Network> networks) {}
+
+    private static Row row(View view, Task task) {
+        return new Row(
+                task,
+                view.spec(task.serviceId(), task.specVersion()).orElse(null),
+                task.attachments().stream()
+                        .flatMap(each -> view.network(each.network()).stream())
+                        .toList());
+    }
+
+    private void inspect(
+            Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) {
+        Row row = cluster.store().read(view -> row(view, Lookup.task(view, parts.getFirst())));
+        exchange.json(200, json -> TaskJson.write(json, row.task(), row.spec(), row.networks()));
+    }
+
+    private void list(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
+            throws IOException {
+        Filters filters = Filters.parse(exchange, FILTERS);
+        filters.requireWords("desired-state", STATES, "desired-state");
+        List<Row> rows =
+                cluster.store()
+                        .read(view ->
+                                rows(view, filters).stream()
+                                        .filter(row -> isAsUpToDate(view, row, filters, cluster))
+                                        .toList());
+        exchange.longJson(
+                200,
+                json ->
+                        json.array(
+                                rows,
+                                (o, row) ->
+                                        TaskJson.write(o, row.task(), row.spec(), row.networks())));
+    }
+
+    private static List<Row> rows(View view, Filters filters) {
+        Set<ServiceId> services = new HashSet<>();
+        filters.all("service").forEach(each -> services.add(service(view, each)));
+        Set<NodeId> nodes = new HashSet<>();
+        filters.all("node").forEach(each -> nodes.add(Lookup.node(view, each).id()));
+        List<Row> rows = new ArrayList<>();
+        for (Task task : candidates(view, services, nodes)) {
+            NodeId node = task.nodeId();
+            if ((nodes.isEmpty() || node != null && nodes.contains(node))
+                    && matches(view, task, filters)) {
+                rows.add(row(view, task));
+            }
+        }
+        return rows;
+    }
+
+    /// A removed service can still be queried by its id, while its tasks stop.
+    private static ServiceId service(View view, String text) {
+        ServiceId id = new ServiceId(text);
+        return view.tasksOf(id).isEmpty() ? Lookup.service(view, text).id() : id;
+    }
+
+    private static Collection<Task> candidates(
+            View view, Set<ServiceId> services, Set<NodeId> nodes) {
+        if (!services.isEmpty()) {
+            return services.stream().flatMap(id -> view.tasksOf(id).stream()).toList();
+        }
+        return nodes.size() == 1 ? view.tasksOn(nodes.iterator().next()) : view.tasks();
+    }
+
+    private static boolean matches(View view, Task task, Filters filters) {
+        return filters.prefix("id", task.id().value())
+                && (!filters.has("name") || filters.prefix("name", Lookup.name(view, task)))
+                && (!filters.has("label") || filters.labels("label", serviceLabels(view, task)))
+                && filters.any("desired-state", word -> word.equals(desired(view, task)))
+                && (!filters.has("runtime") || isRuntime(view, task, filters));
+    }
+
+    private static String desired(View view, Task task) {
+        return TaskJson.desired(task, view.spec(task.serviceId(), task.specVersion()).orElse(null));
+    }
+
+    private static boolean isRuntime(View view, Task task, Filters filters) {
+        return view.spec(task.serviceId(), task.specVersion())
+                .map(spec -> filters.any("runtime", word -> isRuntime(word, spec.task())))
+                .orElse(true);
+    }
+
+    static boolean isRuntime(String word, TaskSpec task) {
+        return switch (task.runtime()) {
+            case CONTAINER -> word.equals("container") || word.isEmpty();
+            case EXEC -> word.equals("belt/exec");
+        };
+    }
+
+    private static Map<String, String> serviceLabels(View view, Task task) {
+        return view.service(task.serviceId()).map(each -> each.spec().labels()).orElse(Map.of());
+    }
+
+    /// Clients that wait for an update count the tasks that are up to date.
+    private static boolean isAsUpToDate(
+            View view, Row row, Filters filters, LocalNode.Standing.Leading cluster) {
+        if (!filters.has("_up-to-date")) {
+            return true;
+        }
+        boolean current =
+                view.service(row.task().serviceId())
+                        .map(service -> cluster.control().isUpToDate(view, service, row.task()))
+                        .orElse(false);
+        return filters.any("_up-to-date", word -> word.equals("true") == current);
+    }
+}

@@ -1,0 +1,118 @@
+package belt.http.swarm.monitor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.http.relay.Engine;
+import belt.http.server.ApiServer;
+import belt.http.server.ClientRights;
+import belt.http.server.Listener;
+import belt.http.server.Router;
+import belt.http.testkit.RawClient;
+import belt.http.testkit.StoredCluster;
+import belt.model.Availability;
+import belt.model.Node;
+import belt.model.NodeSpec;
+import belt.model.NodeState;
+import belt.model.NodeStatus;
+import belt.store.Action;
+import belt.store.Change;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class EventsApiTest {
+    @TempDir private Path folder;
+    private final StoredCluster cluster = new StoredCluster();
+    private final AtomicReference<Instant> now =
+            new AtomicReference<>(Instant.ofEpochSecond(1_000));
+    private final InstantSource clock = () -> Objects.requireNonNull(now.get());
+    private final EventLog log = new EventLog(cluster, clock);
+
+    private Node worker() {
+        return cluster.store()
+                .read(view ->
+                        view.nodes().stream()
+                                .filter(each -> each.description().hostname().equals("node2"))
+                                .findFirst()
+                                .orElseThrow());
+    }
+
+    private void change(long second, Availability availability) {
+        now.set(Instant.ofEpochSecond(second));
+        Node node = worker();
+        var spec = new NodeSpec("", Map.of(), node.role(), availability);
+        cluster.apply(new Action.SetNodeSpec(node.id(), spec, node.meta().version()));
+        log.refresh();
+    }
+
+    private ApiServer serve() {
+        var router =
+                new Router(
+                        Set.of(),
+                        new ClientRights(_ -> false, clock),
+                        exchange -> exchange.empty(404));
+        new EventsApi(cluster, Engine.none(), log, clock).addTo(router);
+        return ApiServer.start(
+                List.of(new Listener.Unix(folder.resolve("s"), "belt")),
+                "Docker/0.1.0",
+                Duration.ofMinutes(1),
+                router);
+    }
+
+    private RawClient ask(String query) throws Exception {
+        return RawClient.connect(folder.resolve("s"))
+                .send(
+                        "GET /events?"
+                                + query
+                                + " HTTP/1.1\r\nHost: docker\r\nConnection: close\r\n\r\n");
+    }
+
+    @Test
+    void pastEventsAreThoseBetweenSinceAndUntil() throws Exception {
+        log.refresh();
+        change(1_010, Availability.PAUSE);
+        change(1_020, Availability.DRAIN);
+        change(1_030, Availability.ACTIVE);
+        try (ApiServer _ = serve();
+                RawClient client = ask("since=1015&until=1025")) {
+            assertThat(client.rest())
+                    .containsOnlyOnce("availability.new")
+                    .contains("\"availability.new\":\"drain\"", "\"time\":1020,");
+        }
+    }
+
+    @Test
+    void newEventsFollowThePastOnesWithoutGapOrRepetition() throws Exception {
+        log.refresh();
+        change(1_010, Availability.PAUSE);
+        try (ApiServer _ = serve();
+                RawClient client = ask("since=1")) {
+            assertThat(client.until("\"time\":1010,")).contains("\"availability.new\":\"pause\"");
+            change(1_020, Availability.DRAIN);
+            assertThat(client.until("\"time\":1020,")).containsOnlyOnce("availability.new");
+        }
+    }
+
+    @Test
+    void aFollowerSeesANodeBecomeReady() {
+        Node down = worker().withStatus(new NodeStatus(NodeState.DOWN, "heartbeat failure", ""));
+        var back =
+                new Change.OfNode(down, down.withStatus(new NodeStatus(NodeState.UNKNOWN, "", "")));
+
+        Optional<ClusterEvent> event =
+                cluster.store().read(view -> ClusterEvent.of(back, view, false));
+
+        assertThat(event.orElseThrow().attributes())
+                .containsEntry("state.old", "down")
+                .containsEntry("state.new", "ready");
+    }
+}
