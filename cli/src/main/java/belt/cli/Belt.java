@@ -207,7 +207,7 @@ public final class Belt {
         }
         sayUseless(call);
         int exit;
-        try {
+        try (call) {
             exit =
                     call.find(Globals.WATCH).isPresent() && spec.options().contains(Globals.WATCH)
                             ? new Watching(command, call).run()

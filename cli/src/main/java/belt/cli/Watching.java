@@ -57,7 +57,10 @@ record Watching(Command command, Call call) {
     private String look() throws InterruptedException {
         var bytes = new ByteArrayOutputStream();
         Io buffered = call.io().withOutput(new PrintStream(bytes, false, StandardCharsets.UTF_8));
-        command.run(Call.of(call.spec(), call.values(), buffered, call.tree(), call.interrupts()));
+        try (var once =
+                Call.of(call.spec(), call.values(), buffered, call.tree(), call.interrupts())) {
+            command.run(once);
+        }
         buffered.out().flush();
         return bytes.toString(StandardCharsets.UTF_8);
     }

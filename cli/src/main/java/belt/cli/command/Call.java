@@ -10,6 +10,8 @@ import belt.cli.term.TerminalPrompt;
 import belt.core.NodePattern;
 import belt.core.ShellWords;
 import belt.operations.Progress;
+import belt.operations.api.Apis;
+import belt.operations.invocation.Connections;
 import belt.operations.invocation.Invocation;
 import belt.operations.invocation.Limits;
 import belt.operations.invocation.Prompt;
@@ -28,10 +30,26 @@ import java.util.Optional;
 /// @param tree all commands, for help
 /// @param out where results and talk go
 /// @param interrupts Ctrl-C
-public record Call(Spec spec, Values values, Io io, Tree tree, Out out, Interrupts interrupts) {
+/// @param connections end when the call is closed
+public record Call(
+        Spec spec,
+        Values values,
+        Io io,
+        Tree tree,
+        Out out,
+        Interrupts interrupts,
+        Connections connections)
+        implements AutoCloseable {
     /// Makes a call with the output that the global options ask for.
     public static Call of(Spec spec, Values values, Io io, Tree tree, Interrupts interrupts) {
-        return new Call(spec, values, io, tree, new Out(io, style(values, io)), interrupts);
+        return new Call(
+                spec,
+                values,
+                io,
+                tree,
+                new Out(io, style(values, io)),
+                interrupts,
+                new Connections());
     }
 
     /// How the global options want things shown.
@@ -81,7 +99,8 @@ public record Call(Spec spec, Values values, Io io, Tree tree, Out out, Interrup
                 io,
                 tree,
                 out,
-                interrupts);
+                interrupts,
+                connections);
     }
 
     /// The argument at this place, from 0.
@@ -164,6 +183,17 @@ public record Call(Spec spec, Values values, Io io, Tree tree, Out out, Interrup
                 new Invocation.Selection(
                         find(Globals.CONTEXT), find(Globals.NODES).orElse(List.of())),
                 has(Globals.STRICT_HOST_KEYS),
-                command);
+                command,
+                connections);
+    }
+
+    /// The APIs of the cluster to work on.
+    public Apis apis() {
+        return Apis.of(invocation(), cluster());
+    }
+
+    @Override
+    public void close() {
+        connections.close();
     }
 }

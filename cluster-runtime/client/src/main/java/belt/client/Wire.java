@@ -1,6 +1,7 @@
 package belt.client;
 
 import belt.core.BeltException;
+import belt.core.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -10,6 +11,7 @@ import java.net.SocketTimeoutException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateExpiredException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Function;
@@ -42,14 +44,17 @@ final class Wire implements AutoCloseable {
         }
     }
 
+    private record Idle(Connection connection, Deadline until) {}
+
     private static final int MAX_MANAGERS = 3;
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(15);
 
     private final Credentials credentials;
     private final InetSocketAddress address;
     private final Route route;
     private final Patience usual;
     private final String command;
-    private final Deque<Connection> idle;
+    private final Deque<Idle> idle;
     private final @Nullable Supplier<Wire> manager;
 
     /// @param command sent with changes, for the cluster's history; empty for none
@@ -255,9 +260,13 @@ final class Wire implements AutoCloseable {
                 ClientProblem.NOT_LET_IN, place() + " does not let us in: " + why, e);
     }
 
+    /// One that was idle for long is not used: its machine may have lost power since, and would never answer.
     private @Nullable Connection takeIdle() {
         synchronized (idle) {
-            return idle.pollLast();
+            while (!idle.isEmpty() && idle.getFirst().until().passed()) {
+                idle.removeFirst().connection().close();
+            }
+            return idle.isEmpty() ? null : idle.removeLast().connection();
         }
     }
 
@@ -273,14 +282,14 @@ final class Wire implements AutoCloseable {
 
     private void keep(Connection connection) {
         synchronized (idle) {
-            idle.add(connection);
+            idle.add(new Idle(connection, Deadline.in(IDLE_TIMEOUT)));
         }
     }
 
     @Override
     public void close() {
         synchronized (idle) {
-            idle.forEach(Connection::close);
+            idle.forEach(each -> each.connection().close());
             idle.clear();
         }
     }

@@ -15,7 +15,9 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
 import belt.operations.cluster.Nodes;
 import belt.operations.cluster.StoppedMachines;
+import belt.operations.invocation.Connections;
 import belt.operations.invocation.Invocation;
+import belt.operations.invocation.Reporter;
 import belt.operations.ssh.ApiRoutes;
 import belt.operations.state.ClusterState;
 import belt.operations.state.SecretWords;
@@ -26,6 +28,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,8 +42,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The APIs of a cluster's machines, and which of them to ask: the nodes given with `--host`, else the active node,
-/// else any that answers. Close it to end its connections.
-public final class Apis implements AutoCloseable {
+/// else any that answers. A command has one, which its end closes.
+public final class Apis implements Connections.Kept {
     /// A machine whose API answered.
     ///
     /// @param standing the node's report of its own role
@@ -93,13 +96,38 @@ public final class Apis implements AutoCloseable {
         this.stopped = new StoppedMachines(invocation, cluster);
     }
 
+    public static Apis of(ClusterContext context) {
+        return of(context.invocation(), context.cluster());
+    }
+
     public static Apis of(Invocation invocation, ClusterState cluster) {
-        return new Apis(invocation, cluster, true);
+        return shared(invocation, cluster, true);
     }
 
     /// For those who only look, and can do without any one node: one that hangs is passed over after a minute.
     public static Apis watching(Invocation invocation, ClusterState cluster) {
-        return new Apis(invocation, cluster, false);
+        return shared(invocation, cluster, false);
+    }
+
+    /// What a part of a command may differ in, so that it cannot use the others' connections.
+    ///
+    /// @param certified when the operator's certificate was written: the command may have replaced it
+    private record Use(
+            Path cluster, Reporter out, List<String> command, boolean needsEach, long certified) {}
+
+    private static Apis shared(Invocation invocation, ClusterState cluster, boolean needsEach) {
+        long certified = cluster.certificates().resolve("cert.pem").toFile().lastModified();
+        return invocation
+                .connections()
+                .of(
+                        new Use(
+                                cluster.folder(),
+                                invocation.out(),
+                                invocation.command(),
+                                needsEach,
+                                certified),
+                        Apis.class,
+                        () -> new Apis(invocation, cluster, needsEach));
     }
 
     /// The port of the API: `BELT_API_PORT` where nodes are reached through a port mapping.
@@ -521,7 +549,7 @@ public final class Apis implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void end() {
         clients.values().forEach(ClusterClient::close);
         routes.close();
     }

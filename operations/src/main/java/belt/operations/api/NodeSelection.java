@@ -194,7 +194,8 @@ public final class NodeSelection {
                                 machines.stream().filter(each -> !each.name().equals(active)))
                         .limit(ASKED)
                         .toList();
-        try (Apis apis = Apis.of(invocation, cluster)) {
+        try {
+            Apis apis = Apis.of(invocation, cluster);
             for (Apis.Reached each : apis.answering(some)) {
                 if (each.manager()) {
                     return Optional.of(each.client().nodes());

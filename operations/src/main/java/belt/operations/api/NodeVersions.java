@@ -22,27 +22,26 @@ public record NodeVersions(
     /// Asks nodes, many in parallel.
     public static List<NodeVersions> of(ClusterContext clusterContext, Collection<Machine> machines)
             throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            List<Fanout.Job<NodeVersions>> jobs =
-                    machines.stream()
-                            .map(machine ->
-                                    new Fanout.Job<>(
-                                            machine.name(),
-                                            () -> read(machine.name(), apis.of(machine))))
-                            .toList();
-            var all = new ArrayList<NodeVersions>();
-            for (Outcome<NodeVersions> outcome :
-                    new Fanout(clusterContext.invocation().limits().parallel()).run(jobs)) {
-                all.add(
-                        switch (outcome) {
-                            case Outcome.Done<NodeVersions>(_, var versions) -> versions;
-                            case Outcome.Failed<NodeVersions>(var node, var problem) ->
-                                    new NodeVersions(
-                                            node, "", "", "", String.valueOf(problem.getMessage()));
-                        });
-            }
-            return List.copyOf(all);
+        Apis apis = Apis.of(clusterContext);
+        List<Fanout.Job<NodeVersions>> jobs =
+                machines.stream()
+                        .map(machine ->
+                                new Fanout.Job<>(
+                                        machine.name(),
+                                        () -> read(machine.name(), apis.of(machine))))
+                        .toList();
+        var all = new ArrayList<NodeVersions>();
+        for (Outcome<NodeVersions> outcome :
+                new Fanout(clusterContext.limits().parallel()).run(jobs)) {
+            all.add(
+                    switch (outcome) {
+                        case Outcome.Done<NodeVersions>(_, var versions) -> versions;
+                        case Outcome.Failed<NodeVersions>(var node, var problem) ->
+                                new NodeVersions(
+                                        node, "", "", "", String.valueOf(problem.getMessage()));
+                    });
         }
+        return List.copyOf(all);
     }
 
     private static NodeVersions read(String node, ClusterClient client) {

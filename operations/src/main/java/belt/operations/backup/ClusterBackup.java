@@ -38,9 +38,8 @@ public final class ClusterBackup {
 
     /// The file for a backup made now that was given no name: `demo-20261222-160000.backup`.
     public Path usualFile() {
-        Instant now = context.invocation().environment().clock().instant();
-        return context.invocation()
-                .environment()
+        Instant now = context.environment().clock().instant();
+        return context.environment()
                 .path(context.cluster().name() + "-" + TIME.format(now) + ".backup");
     }
 
@@ -48,18 +47,16 @@ public final class ClusterBackup {
     public BackupFile.Summary save(Path file) throws InterruptedException {
         BackupFile.requireNew(file);
         Secret passphrase = new BackupPassphrase(context.invocation()).choose();
-        try (Apis apis = Apis.of(context.invocation(), context.cluster())) {
-            ClusterClient client = apis.manager().client();
-            Instant now = context.invocation().environment().clock().instant();
-            var summary =
-                    new BackupFile.Summary(
-                            context.cluster().name(),
-                            now.truncatedTo(ChronoUnit.SECONDS),
-                            client.nodes().size(),
-                            client.services().size());
-            BackupFile.write(file, summary, client.backup(), passphrase);
-            return summary;
-        }
+        ClusterClient client = Apis.of(context).manager().client();
+        Instant now = context.environment().clock().instant();
+        var summary =
+                new BackupFile.Summary(
+                        context.cluster().name(),
+                        now.truncatedTo(ChronoUnit.SECONDS),
+                        client.nodes().size(),
+                        client.services().size());
+        BackupFile.write(file, summary, client.backup(), passphrase);
+        return summary;
     }
 
     /// Checks whether a machine may continue a cluster, and asks if managers of the cluster in use still work: belt would
@@ -67,34 +64,33 @@ public final class ClusterBackup {
     ///
     /// @throws BeltException.Conflict if the machine is in a cluster
     public void checkRestore(Machine machine) throws InterruptedException {
-        try (Apis apis = Apis.of(context.invocation(), context.cluster())) {
-            NodeInfo node = apis.of(machine).node();
-            if (node.member()) {
-                throw new BeltException.Conflict(
-                        BackupProblem.MEMBER,
-                        machine.name() + " is a " + node.role() + " of a cluster already");
-            }
-            List<Machine> others =
-                    context.cluster().inventory().machines().stream()
-                            .filter(each -> !each.name().equals(machine.name()))
-                            .filter(each -> !each.addresses().isEmpty())
-                            .toList();
-            Optional<String> rival =
-                    apis.answering(others).stream()
-                            .filter(Apis.Reached::manager)
-                            .findFirst()
-                            .map(manager -> manager.machine().name() + " is a manager and works");
-            (rival.isPresent() ? rival : findDoubt())
-                    .ifPresent(fact ->
-                            Risks.accept(
-                                    context.invocation(),
-                                    fact
-                                            + ": "
-                                            + context.cluster().name()
-                                            + " would then be two clusters, and a command might change either;"
-                                            + " use a machine in a cluster of its own (belt cluster new)",
-                                    Risk.DATA_LOSS));
+        Apis apis = Apis.of(context);
+        NodeInfo node = apis.of(machine).node();
+        if (node.member()) {
+            throw new BeltException.Conflict(
+                    BackupProblem.MEMBER,
+                    machine.name() + " is a " + node.role() + " of a cluster already");
         }
+        List<Machine> others =
+                context.cluster().inventory().machines().stream()
+                        .filter(each -> !each.name().equals(machine.name()))
+                        .filter(each -> !each.addresses().isEmpty())
+                        .toList();
+        Optional<String> rival =
+                apis.answering(others).stream()
+                        .filter(Apis.Reached::manager)
+                        .findFirst()
+                        .map(manager -> manager.machine().name() + " is a manager and works");
+        (rival.isPresent() ? rival : findDoubt())
+                .ifPresent(fact ->
+                        Risks.accept(
+                                context.invocation(),
+                                fact
+                                        + ": "
+                                        + context.cluster().name()
+                                        + " would then be two clusters, and a command might change either;"
+                                        + " use a machine in a cluster of its own (belt cluster new)",
+                                Risk.DATA_LOSS));
     }
 
     /// A machine that runs and is silent may be a slow manager, or a locked one.
@@ -128,22 +124,20 @@ public final class ClusterBackup {
     ///
     /// @return the node's id
     public String restore(BackupFile backup, Machine machine) throws InterruptedException {
-        try (Apis apis = Apis.of(context.invocation(), context.cluster())) {
-            ClusterClient client = apis.of(machine);
-            byte[] state = backup.state(new BackupPassphrase(context.invocation()).of(backup));
-            new ManagerRules(context).addFirst(machine);
-            String id = apis.changes(client).restore(state);
-            takeOverRecords(apis.changes(client), id);
-            if (client.cluster().flag("Spec", "EncryptionConfig", "AutoLockManagers")) {
-                context.invocation()
-                        .out()
-                        .warn(
-                                "this cluster locks its managers: note the key before "
-                                        + machine.name()
-                                        + " restarts, with belt docker swarm unlock-key");
-            }
-            return id;
+        Apis apis = Apis.of(context);
+        ClusterClient client = apis.of(machine);
+        byte[] state = backup.state(new BackupPassphrase(context.invocation()).of(backup));
+        new ManagerRules(context).addFirst(machine);
+        String id = apis.changes(client).restore(state);
+        takeOverRecords(apis.changes(client), id);
+        if (client.cluster().flag("Spec", "EncryptionConfig", "AutoLockManagers")) {
+            context.out()
+                    .warn(
+                            "this cluster locks its managers: note the key before "
+                                    + machine.name()
+                                    + " restarts, with belt docker swarm unlock-key");
         }
+        return id;
     }
 
     /// A backup may have a node of the same name as the one that continues it, which gets that one's labels.

@@ -75,7 +75,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
         if (failOver) {
             measures.add(failOver(managers));
         }
-        var environment = clusterContext.invocation().environment();
+        var environment = clusterContext.environment();
         return new BenchResult(
                 clusterContext.cluster().name(),
                 environment.clock().instant().toString(),
@@ -126,7 +126,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
     private List<Double> times(int count, Act act) throws InterruptedException {
         var times = new ArrayList<Double>();
         for (int i = 0; i < count; i++) {
-            clusterContext.invocation().interrupts().check();
+            clusterContext.interrupts().check();
             long begun = System.nanoTime();
             act.run();
             times.add((System.nanoTime() - begun) / 1e6);
@@ -157,11 +157,11 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
         apis.changes(client).createService(draft.spec());
         try {
             boolean started =
-                    Deadline.in(clusterContext.invocation().limits().timeout())
+                    Deadline.in(clusterContext.limits().timeout())
                             .await(
                                     POLL_INTERVAL,
                                     () -> {
-                                        clusterContext.invocation().interrupts().check();
+                                        clusterContext.interrupts().check();
                                         return running(client, name) >= count;
                                     });
             if (!started) {
@@ -231,7 +231,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
 
     private String onMachine(Machine machine, RemoteCommand command) throws InterruptedException {
         try (SshSession session =
-                new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
+                new ClusterSsh(clusterContext)
                         .client(List.of(machine))
                         .connect(ClusterSsh.target(machine))) {
             return session.run(command).stdout();
@@ -249,7 +249,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
                 RemoteCommand.of("read -r p _ </run/belt/beltd.pid && kill -9 \"$p\"").root());
         long begun = System.nanoTime();
         boolean accepted =
-                Deadline.in(clusterContext.invocation().limits().timeout())
+                Deadline.in(clusterContext.limits().timeout())
                         .await(POLL_INTERVAL, this::isAccepted);
         if (!accepted) {
             throw new BeltException.OperationFailed(
@@ -260,7 +260,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
     }
 
     private boolean isAccepted() throws InterruptedException {
-        clusterContext.invocation().interrupts().check();
+        clusterContext.interrupts().check();
         try {
             ClusterClient client = apis.manager().client();
             apis.changes(client).setClusterLabel(LABEL, "fail-over");

@@ -57,7 +57,7 @@ public record CertificateInspector(ClusterContext clusterContext) {
                                         machine.name(), () -> presented(machine, stopped, ca, now)))
                         .toList();
         var all = new ArrayList<>(ofOperator(now));
-        int parallel = clusterContext.invocation().limits().parallel();
+        int parallel = clusterContext.limits().parallel();
         for (Outcome<CertificateStatus> outcome : new Fanout(parallel).run(jobs)) {
             all.add(
                     switch (outcome) {
@@ -96,7 +96,7 @@ public record CertificateInspector(ClusterContext clusterContext) {
     }
 
     private Instant now() {
-        return clusterContext.invocation().environment().clock().instant();
+        return clusterContext.environment().clock().instant();
     }
 
     private List<CertificateStatus> ofOperator(Instant now) {

@@ -1,9 +1,14 @@
 package belt.operations.cluster;
 
 import belt.core.BeltException;
+import belt.core.StopRequest;
 import belt.operations.Progress;
 import belt.operations.credential.CredentialFinder;
+import belt.operations.invocation.Environment;
 import belt.operations.invocation.Invocation;
+import belt.operations.invocation.Limits;
+import belt.operations.invocation.Prompt;
+import belt.operations.invocation.Reporter;
 import belt.operations.state.ClusterConfig;
 import belt.operations.state.ClusterState;
 import belt.operations.state.Workspace;
@@ -239,5 +244,31 @@ public record ClusterContext(Invocation invocation, ClusterState cluster, Cluste
                 .filter(type -> type.options().stream().noneMatch(ProviderOption::secret))
                 .forEach(type -> names.add(type.name()));
         return names;
+    }
+
+    /// Where messages go.
+    public Reporter out() {
+        return invocation.out();
+    }
+
+    public Environment environment() {
+        return invocation.environment();
+    }
+
+    public Limits limits() {
+        return invocation.limits();
+    }
+
+    public StopRequest interrupts() {
+        return invocation.interrupts();
+    }
+
+    public Prompt prompt() {
+        return invocation.prompt();
+    }
+
+    /// The same without messages, for work in the background of something that is shown.
+    public ClusterContext silent() {
+        return new ClusterContext(invocation.silent(), cluster, config);
     }
 }

@@ -68,7 +68,7 @@ public final class BoardFeed implements AutoCloseable {
     private BoardFeed(ClusterContext clusterContext, Apis apis, ClusterOverview overview) {
         this.clusterContext = clusterContext;
         this.apis = apis;
-        this.clock = clusterContext.invocation().environment().clock();
+        this.clock = clusterContext.environment().clock();
         this.overview = overview;
         this.at = clock.instant();
     }
@@ -79,17 +79,15 @@ public final class BoardFeed implements AutoCloseable {
     public static BoardFeed start(Invocation invocation) throws InterruptedException {
         Invocation silent = invocation.silent();
         ClusterContext context = ClusterContext.of(silent, silent.cluster());
-        Apis apis = Apis.watching(silent, context.cluster());
-        try (Apis first = Apis.of(invocation, context.cluster())) {
-            var feed = new BoardFeed(context, apis, first.manager().client().overview());
-            feed.begin("overview", feed::readOverviews);
-            feed.begin("events", feed::followEvents);
-            feed.begin("paths", feed::examinePaths);
-            return feed;
-        } catch (BeltException | InterruptedException e) {
-            apis.close();
-            throw e;
-        }
+        var feed =
+                new BoardFeed(
+                        context,
+                        Apis.watching(silent, context.cluster()),
+                        Apis.of(invocation, context.cluster()).manager().client().overview());
+        feed.begin("overview", feed::readOverviews);
+        feed.begin("events", feed::followEvents);
+        feed.begin("paths", feed::examinePaths);
+        return feed;
     }
 
     private interface Work {
@@ -128,10 +126,7 @@ public final class BoardFeed implements AutoCloseable {
 
     /// What is known once the paths have been probed, for those who look only once.
     public Board examinedBoard() throws InterruptedException {
-        var _ =
-                examinedOnce.await(
-                        clusterContext.invocation().limits().timeout().toSeconds(),
-                        TimeUnit.SECONDS);
+        var _ = examinedOnce.await(clusterContext.limits().timeout().toSeconds(), TimeUnit.SECONDS);
         return board();
     }
 
@@ -239,6 +234,5 @@ public final class BoardFeed implements AutoCloseable {
     @Override
     public void close() {
         threads.forEach(Thread::interrupt);
-        apis.close();
     }
 }

@@ -65,9 +65,9 @@ public final class Examination {
 
     private void say(String text) {
         if (quiet) {
-            clusterContext.invocation().out().detail(text);
+            clusterContext.out().detail(text);
         } else {
-            clusterContext.invocation().out().say(text);
+            clusterContext.out().say(text);
         }
     }
 
@@ -164,7 +164,7 @@ public final class Examination {
 
     /// As {@link #run}, after other examinations: open dashboards make them too, for some seconds at a time.
     public Diagnosis runInTurn(List<Machine> machines) throws InterruptedException {
-        Deadline deadline = Deadline.in(clusterContext.invocation().limits().timeout());
+        Deadline deadline = Deadline.in(clusterContext.limits().timeout());
         boolean said = false;
         while (true) {
             try {
@@ -183,14 +183,14 @@ public final class Examination {
 
     private List<Known> facts(List<Machine> machines, List<Finding> unexamined)
             throws InterruptedException {
-        InstantSource clock = clusterContext.invocation().environment().clock();
+        InstantSource clock = clusterContext.environment().clock();
         List<Fanout.Job<Known>> jobs =
                 machines.stream()
                         .map(machine ->
                                 new Fanout.Job<>(machine.name(), () -> facts(machine, clock)))
                         .toList();
         var members = new ArrayList<Known>();
-        int parallel = clusterContext.invocation().limits().parallel();
+        int parallel = clusterContext.limits().parallel();
         List<Outcome<Known>> outcomes = new Fanout(parallel).run(jobs);
         var problems = new LinkedHashMap<Machine, BeltException>();
         for (int i = 0; i < outcomes.size(); i++) {

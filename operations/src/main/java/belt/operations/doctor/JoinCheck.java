@@ -58,7 +58,7 @@ public final class JoinCheck {
     }
 
     private Instant now() {
-        return clusterContext.invocation().environment().clock().instant();
+        return clusterContext.environment().clock().instant();
     }
 
     private void examine(List<Machine> machines) {
@@ -71,7 +71,7 @@ public final class JoinCheck {
                 findLoss(Examination.ofPaths(clusterContext, apis), machines).ifPresent(found::set);
             }
         } catch (BeltException e) {
-            clusterContext.invocation().out().detail("paths not probed: " + e.getMessage());
+            clusterContext.out().detail("paths not probed: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // it takes too long
         }
@@ -97,7 +97,6 @@ public final class JoinCheck {
         Optional.ofNullable(found.get())
                 .ifPresent(each ->
                         clusterContext
-                                .invocation()
                                 .out()
                                 .warn(
                                         String.join(", ", each.nodes())

@@ -55,9 +55,7 @@ record SilentNodes(ClusterContext clusterContext) {
                         .toList();
         var found = new HashMap<String, List<Finding>>();
         if (!asked.isEmpty()) {
-            SshClient ssh =
-                    new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
-                            .clientForKnown(asked);
+            SshClient ssh = new ClusterSsh(clusterContext).clientForKnown(asked);
             List<Fanout.Job<List<Finding>>> jobs =
                     asked.stream()
                             .map(each ->

@@ -169,10 +169,7 @@ public final class WayFinder {
             switch (outcome) {
                 case Outcome.Done<ServiceForwarding>(var node, var said) -> nodes.put(node, said);
                 case Outcome.Failed<ServiceForwarding>(var node, var problem) ->
-                        clusterContext
-                                .invocation()
-                                .out()
-                                .detail(node + ": " + problem.getMessage());
+                        clusterContext.out().detail(node + ": " + problem.getMessage());
             }
         }
         return nodes;

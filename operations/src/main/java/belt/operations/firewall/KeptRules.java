@@ -42,8 +42,7 @@ public final class KeptRules {
     }
 
     public boolean hasFirewall(String provider) {
-        return Providers.require(provider, clusterContext.invocation().environment())
-                .can(Capability.FIREWALL);
+        return Providers.require(provider, clusterContext.environment()).can(Capability.FIREWALL);
     }
 
     /// The rules on record.
@@ -67,7 +66,7 @@ public final class KeptRules {
             try (MachineProvider open = clusterContext.open(provider)) {
                 return compare(open, before, purpose, wanted).change();
             } catch (BeltException.Unreachable | BeltException.MissingCredentials e) {
-                clusterContext.invocation().out().detail(provider + ": " + e.getMessage());
+                clusterContext.out().detail(provider + ": " + e.getMessage());
             }
         }
         return new RuleChange(
@@ -174,7 +173,6 @@ public final class KeptRules {
     private void warnOfNoFirewall(String provider, Purpose purpose, List<FirewallRule> wanted) {
         if (!wanted.isEmpty()) {
             clusterContext
-                    .invocation()
                     .out()
                     .warnOnce(
                             "the cluster has no firewall of belt's at "

@@ -103,7 +103,6 @@ public final class SiteRules {
                 set(provider, layout.rules(provider, managers));
             } catch (BeltException e) {
                 clusterContext
-                        .invocation()
                         .out()
                         .warn(
                                 "the rules between sites at "
@@ -164,7 +163,7 @@ public final class SiteRules {
 
     private void say(RuleChange change) {
         if (!change.isEmpty()) {
-            clusterContext.invocation().out().say(change.planned().line());
+            clusterContext.out().say(change.planned().line());
         }
     }
 

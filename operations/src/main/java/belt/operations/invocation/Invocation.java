@@ -18,6 +18,7 @@ import java.util.Optional;
 /// @param selection what to work on
 /// @param strictHostKeys whether the operator has to confirm unknown host keys
 /// @param command the words that run it, with the command's own options, for messages and the cluster's history
+/// @param connections what it keeps open until it ends
 public record Invocation(
         Environment environment,
         Reporter out,
@@ -27,7 +28,8 @@ public record Invocation(
         Limits limits,
         Selection selection,
         boolean strictHostKeys,
-        List<String> command) {
+        List<String> command,
+        Connections connections) {
     public Invocation {
         command = List.copyOf(command);
     }
@@ -62,7 +64,8 @@ public record Invocation(
                 limits,
                 selection,
                 strictHostKeys,
-                command);
+                command,
+                connections);
     }
 
     /// Whether only the plan is asked for.

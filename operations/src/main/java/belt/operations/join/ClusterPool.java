@@ -64,7 +64,6 @@ public record ClusterPool(ClusterContext clusterContext) {
         if (!chosen.equals(wanted)) {
             String why = choice.obstacle().orElseThrow().toString();
             clusterContext
-                    .invocation()
                     .out()
                     .say(
                             "networks get their addresses from "
@@ -105,7 +104,7 @@ public record ClusterPool(ClusterContext clusterContext) {
                             .filter(site -> site.name().equals(network.site()))
                             .toList();
         } catch (BeltException e) {
-            clusterContext.invocation().out().detail(machine.provider() + ": " + e.getMessage());
+            clusterContext.out().detail(machine.provider() + ": " + e.getMessage());
         }
         // one that was named for these machines alone is not among the provider's answers
         return UsedRange.of(
@@ -203,14 +202,10 @@ public record ClusterPool(ClusterContext clusterContext) {
                 used.stream()
                         .filter(each -> each.range().overlaps(subnet.range()))
                         .findFirst()
-                        .ifPresent(each ->
-                                clusterContext.invocation().out().warn(warning(subnet, each)));
+                        .ifPresent(each -> clusterContext.out().warn(warning(subnet, each)));
             }
         } catch (BeltException e) {
-            clusterContext
-                    .invocation()
-                    .out()
-                    .detail("the networks were not compared: " + e.getMessage());
+            clusterContext.out().detail("the networks were not compared: " + e.getMessage());
         }
     }
 

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Machines join by themselves at their first boot; this finish only gives their calls tickets, and waits until they
 /// have joined. Nothing logs in to them.
-public final class JoinFinish implements Finish, AutoCloseable {
+public final class JoinFinish implements Finish {
     /// Its word in the journal.
     public static final String WORD = "join";
 
@@ -48,7 +48,7 @@ public final class JoinFinish implements Finish, AutoCloseable {
         this.clusterContext = clusterContext;
         this.progress = progress;
         this.role = role;
-        this.apis = Apis.of(clusterContext.invocation(), clusterContext.cluster());
+        this.apis = Apis.of(clusterContext);
     }
 
     /// The one that a creation's first line names.
@@ -115,21 +115,20 @@ public final class JoinFinish implements Finish, AutoCloseable {
         machines.forEach(machine -> left.put(machine.name(), machine));
         left.keySet().forEach(name -> progress.state(name, "boots and joins"));
         var outcomes = new ArrayList<Outcome<Machine>>();
-        StopRequest stop = clusterContext.invocation().interrupts();
+        StopRequest stop = clusterContext.interrupts();
         Instant deadline =
                 clusterContext
-                        .invocation()
                         .environment()
                         .clock()
                         .instant()
-                        .plus(clusterContext.invocation().limits().timeout());
+                        .plus(clusterContext.limits().timeout());
         while (true) {
             stop.check();
             look(left, log, outcomes);
             if (left.isEmpty()) {
                 break;
             }
-            if (!clusterContext.invocation().environment().clock().instant().isBefore(deadline)) {
+            if (!clusterContext.environment().clock().instant().isBefore(deadline)) {
                 ClusterSites sites = ClusterSites.of(clusterContext.cluster());
                 List<ManagerPlace> managers = ManagerPlace.of(clusterContext.cluster(), lastSeen);
                 left.values()
@@ -198,7 +197,7 @@ public final class JoinFinish implements Finish, AutoCloseable {
                                 JoinProblem.NOT_JOINED,
                                 machine.name()
                                         + " has not joined within "
-                                        + clusterContext.invocation().limits().timeout().toSeconds()
+                                        + clusterContext.limits().timeout().toSeconds()
                                         + " s")
                         .withRemedy(
                                 "belt ssh " + machine.name() + " -- cat /var/log/belt/join.log");
@@ -212,10 +211,5 @@ public final class JoinFinish implements Finish, AutoCloseable {
         log.failed(machine.name(), problem);
         progress.failed(machine.name(), String.valueOf(problem.getMessage()));
         return new Outcome.Failed<>(machine.name(), problem);
-    }
-
-    @Override
-    public void close() {
-        apis.close();
     }
 }

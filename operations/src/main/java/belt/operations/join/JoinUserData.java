@@ -58,43 +58,40 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
                     .missing(type)
                     .withRemedy("make the machines without --join, then belt join");
         }
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            ClusterClient manager = apis.manager().client();
-            List<NodeBundle> bundles = bundles();
-            List<NodeSummary> nodes = manager.nodes();
-            SiteSurvey survey = new SiteSurvey(clusterContext).withMembers(nodes);
-            List<Site> sites;
-            try (MachineProvider provider = clusterContext.open(type.name(), options, progress)) {
-                sites = survey.addPlanned(provider, request, role == JoinRole.MANAGER);
-            }
-            survey.require();
-            if (survey.becomesSeveral()) {
-                progress.note("installing WireGuard on the cluster's nodes");
-                new WireGuardSetup(clusterContext).run();
-            }
-            List<ManagerPlace> managers = ManagerPlace.of(clusterContext.cluster(), nodes);
-            List<JoinScript.Manager> inOneSite =
-                    manager.node().managers().stream().map(JoinScript.Manager::near).toList();
-            shelve(nodes, bundles);
-            boolean engine =
-                    !MachineLabels.NO_ENGINE.equals(spec.labels().get(MachineLabels.ENGINE));
-            var script =
-                    new JoinScript(
-                            clusterContext.cluster().name(),
-                            places(
-                                    request,
-                                    sites,
-                                    site -> survey.several() ? from(site, managers) : inOneSite),
-                            survey.several(),
-                            manager.rootPem(),
-                            bundles,
-                            engine,
-                            NodeProvisioning.nodeLabels(spec.labels()),
-                            SysctlProfile.ofCluster(nodes.size() + request.names().size()),
-                            operatorScript(spec));
-            String ours = script.text(new NodeFileRenderer());
-            return spec.withUserData(together(ours, spec.userData()));
+        ClusterClient manager = Apis.of(clusterContext).manager().client();
+        List<NodeBundle> bundles = bundles();
+        List<NodeSummary> nodes = manager.nodes();
+        SiteSurvey survey = new SiteSurvey(clusterContext).withMembers(nodes);
+        List<Site> sites;
+        try (MachineProvider provider = clusterContext.open(type.name(), options, progress)) {
+            sites = survey.addPlanned(provider, request, role == JoinRole.MANAGER);
         }
+        survey.require();
+        if (survey.becomesSeveral()) {
+            progress.note("installing WireGuard on the cluster's nodes");
+            new WireGuardSetup(clusterContext).run();
+        }
+        List<ManagerPlace> managers = ManagerPlace.of(clusterContext.cluster(), nodes);
+        List<JoinScript.Manager> inOneSite =
+                manager.node().managers().stream().map(JoinScript.Manager::near).toList();
+        shelve(nodes, bundles);
+        boolean engine = !MachineLabels.NO_ENGINE.equals(spec.labels().get(MachineLabels.ENGINE));
+        var script =
+                new JoinScript(
+                        clusterContext.cluster().name(),
+                        places(
+                                request,
+                                sites,
+                                site -> survey.several() ? from(site, managers) : inOneSite),
+                        survey.several(),
+                        manager.rootPem(),
+                        bundles,
+                        engine,
+                        NodeProvisioning.nodeLabels(spec.labels()),
+                        SysctlProfile.ofCluster(nodes.size() + request.names().size()),
+                        operatorScript(spec));
+        String ours = script.text(new NodeFileRenderer());
+        return spec.withUserData(together(ours, spec.userData()));
     }
 
     private static List<JoinScript.Manager> from(String site, List<ManagerPlace> managers) {
@@ -135,7 +132,7 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
     }
 
     private List<NodeBundle> bundles() {
-        NodeBundles known = NodeBundles.of(clusterContext.invocation().environment());
+        NodeBundles known = NodeBundles.of(clusterContext.environment());
         return ARCHITECTURES.stream().flatMap(arch -> known.find(arch).stream()).toList();
     }
 
@@ -150,9 +147,7 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
                         .filter(NodeSummary::manager)
                         .flatMap(node -> Optional.ofNullable(byName.get(node.hostname())).stream())
                         .toList();
-        SshClient ssh =
-                new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
-                        .client(managers);
+        SshClient ssh = new ClusterSsh(clusterContext).client(managers);
         Stream<Fanout.Job<Boolean>> jobs =
                 managers.stream()
                         .map(machine ->

@@ -45,26 +45,24 @@ public final class Joiner {
             PoolRequest wanted,
             Function<String, String> remedy)
             throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            ClusterClient client = apis.of(machine);
-            NodeInfo node = client.node();
-            var pools = new ClusterPool(clusterContext);
-            if (node.manager()) {
-                pools.requireSame(client, wanted);
-                return node.id();
-            }
-            if (node.member()) {
-                throw new BeltException.Conflict(
-                                SwarmProblem.OTHER_CLUSTER,
-                                machine.name() + " is a " + node.role() + " of a cluster already")
-                        .withRemedy("belt swarm leave " + machine.name());
-            }
-            PoolRequest pool = pools.choose(apis, machine, node, wanted, remedy);
-            new ManagerRules(clusterContext).addFirst(machine);
-            return apis.changes(client)
-                    .initCluster(
-                            "", pool.ranges().stream().map(Cidr::toString).toList(), pool.mask());
+        Apis apis = Apis.of(clusterContext);
+        ClusterClient client = apis.of(machine);
+        NodeInfo node = client.node();
+        var pools = new ClusterPool(clusterContext);
+        if (node.manager()) {
+            pools.requireSame(client, wanted);
+            return node.id();
         }
+        if (node.member()) {
+            throw new BeltException.Conflict(
+                            SwarmProblem.OTHER_CLUSTER,
+                            machine.name() + " is a " + node.role() + " of a cluster already")
+                    .withRemedy("belt swarm leave " + machine.name());
+        }
+        PoolRequest pool = pools.choose(apis, machine, node, wanted, remedy);
+        new ManagerRules(clusterContext).addFirst(machine);
+        return apis.changes(client)
+                .initCluster("", pool.ranges().stream().map(Cidr::toString).toList(), pool.mask());
     }
 
     /// Joins machines to the cluster of a manager. A machine that is in it already is no failure.
@@ -100,49 +98,46 @@ public final class Joiner {
             boolean asManager,
             Consumer<Outcome<String>> arrived)
             throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            List<NodeSummary> nodes = apis.of(manager).nodes();
-            SiteSurvey sites =
-                    new SiteSurvey(clusterContext)
-                            .withMembers(nodes)
-                            .withMachines(machines, asManager);
-            sites.require();
-            if (sites.becomesSeveral()) {
-                new WireGuardSetup(clusterContext).run();
-            }
-            Invitation invitation =
-                    invitation(clusterContext, apis.of(manager), nodes, sites, asManager);
-            if (asManager) {
-                new ManagerRules(clusterContext).add(machines, apis.of(manager));
-            } else {
-                new SiteRules(clusterContext).admit(() -> SiteRules.managers(nodes));
-            }
-            var used = new ConcurrentLinkedQueue<UsedRange>();
-            var jobs = new ArrayList<Fanout.Job<String>>();
-            for (Machine machine : machines) {
-                jobs.add(
-                        new Fanout.Job<>(
-                                machine.name(),
-                                () -> {
-                                    // thousands of open connections would take belt's memory
-                                    try (ClusterClient client = apis.of(machine)) {
-                                        NodeInfo before = client.node();
-                                        used.addAll(ClusterPool.seenBy(machine, before));
-                                        return join(
-                                                clusterContext,
-                                                apis.of(manager),
-                                                apis.changes(client),
-                                                machine,
-                                                before,
-                                                invitation);
-                                    }
-                                }));
-            }
-            int parallel = asManager ? 1 : clusterContext.invocation().limits().parallel();
-            List<Outcome<String>> outcomes = new Fanout(parallel).run(jobs, arrived);
-            new ClusterPool(clusterContext).warn(apis.of(manager), used);
-            return outcomes;
+        Apis apis = Apis.of(clusterContext);
+        List<NodeSummary> nodes = apis.of(manager).nodes();
+        SiteSurvey sites =
+                new SiteSurvey(clusterContext).withMembers(nodes).withMachines(machines, asManager);
+        sites.require();
+        if (sites.becomesSeveral()) {
+            new WireGuardSetup(clusterContext).run();
         }
+        Invitation invitation =
+                invitation(clusterContext, apis.of(manager), nodes, sites, asManager);
+        if (asManager) {
+            new ManagerRules(clusterContext).add(machines, apis.of(manager));
+        } else {
+            new SiteRules(clusterContext).admit(() -> SiteRules.managers(nodes));
+        }
+        var used = new ConcurrentLinkedQueue<UsedRange>();
+        var jobs = new ArrayList<Fanout.Job<String>>();
+        for (Machine machine : machines) {
+            jobs.add(
+                    new Fanout.Job<>(
+                            machine.name(),
+                            () -> {
+                                // thousands of open connections would take belt's memory
+                                try (ClusterClient client = apis.of(machine)) {
+                                    NodeInfo before = client.node();
+                                    used.addAll(ClusterPool.seenBy(machine, before));
+                                    return join(
+                                            clusterContext,
+                                            apis.of(manager),
+                                            apis.changes(client),
+                                            machine,
+                                            before,
+                                            invitation);
+                                }
+                            }));
+        }
+        int parallel = asManager ? 1 : clusterContext.limits().parallel();
+        List<Outcome<String>> outcomes = new Fanout(parallel).run(jobs, arrived);
+        new ClusterPool(clusterContext).warn(apis.of(manager), used);
+        return outcomes;
     }
 
     /// @param managers their addresses within one site, as the inviting manager knows them

@@ -21,10 +21,7 @@ public record MachinesInProgress(Map<String, Item> items, long unseen) {
 
     /// Costs next to nothing where no create is open.
     public static MachinesInProgress of(ClusterContext clusterContext) {
-        if (clusterContext
-                .cluster()
-                .journal(clusterContext.invocation().environment().clock())
-                .isEmpty()) {
+        if (clusterContext.cluster().journal(clusterContext.environment().clock()).isEmpty()) {
             return NOTHING;
         }
         var progress = Progress.NONE;

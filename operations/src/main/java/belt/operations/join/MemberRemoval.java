@@ -30,14 +30,12 @@ public record MemberRemoval(
         if (nodes.stream().noneMatch(NodeSummary::manager)) {
             return;
         }
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            var changes = new NodeChanges(clusterContext, apis);
-            for (NodeSummary node : nodes) {
-                if (node.manager()) {
-                    clusterContext.invocation().interrupts().check();
-                    progress.state(node.hostname(), "demoting");
-                    changes.setRole(node.id(), false);
-                }
+        var changes = new NodeChanges(clusterContext, Apis.of(clusterContext));
+        for (NodeSummary node : nodes) {
+            if (node.manager()) {
+                clusterContext.interrupts().check();
+                progress.state(node.hostname(), "demoting");
+                changes.setRole(node.id(), false);
             }
         }
     }
@@ -50,7 +48,8 @@ public record MemberRemoval(
         if (left.isEmpty()) {
             return;
         }
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
+        try {
+            Apis apis = Apis.of(clusterContext);
             ClusterClient manager = apis.manager().client();
             var jobs = new ArrayList<Fanout.Job<String>>();
             for (NodeSummary node : left) {
@@ -74,7 +73,6 @@ public record MemberRemoval(
 
     private void warn(String name, BeltException problem) {
         clusterContext
-                .invocation()
                 .out()
                 .warn(
                         name

@@ -71,39 +71,33 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     /// @throws BeltException.Conflict if it does
     public static void requireFree(ClusterContext clusterContext, NodeSummary old, Machine next)
             throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            boolean begun = next.name().equals(old.spec().textMap("Labels").get(REPLACED_BY));
-            boolean serves =
-                    !begun
-                            && apis.manager().client().nodes().stream()
-                                    .filter(node ->
-                                            node.hostname().equals(next.name()) && node.ready())
-                                    .map(node -> node.spec().textMap("Labels"))
-                                    .anyMatch(
-                                            labels -> !old.hostname().equals(labels.get(REPLACES)));
-            if (serves) {
-                throw new BeltException.Conflict(
-                                SwarmProblem.OTHER_CLUSTER,
-                                next.name() + " is a node of this cluster already")
-                        .withDetail(
-                                "a machine that is in no cluster can take the place of "
-                                        + old.hostname())
-                        .withRemedy("belt node ls");
-            }
+        boolean begun = next.name().equals(old.spec().textMap("Labels").get(REPLACED_BY));
+        boolean serves =
+                !begun
+                        && Apis.of(clusterContext).manager().client().nodes().stream()
+                                .filter(node -> node.hostname().equals(next.name()) && node.ready())
+                                .map(node -> node.spec().textMap("Labels"))
+                                .anyMatch(labels -> !old.hostname().equals(labels.get(REPLACES)));
+        if (serves) {
+            throw new BeltException.Conflict(
+                            SwarmProblem.OTHER_CLUSTER,
+                            next.name() + " is a node of this cluster already")
+                    .withDetail(
+                            "a machine that is in no cluster can take the place of "
+                                    + old.hostname())
+                    .withRemedy("belt node ls");
         }
     }
 
     /// @throws BeltException.InvalidInput if the machine was made bare, and no beltd answers on it
     public static void requireDaemon(ClusterContext clusterContext, Machine next)
             throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            if (!Nodes.isNode(clusterContext.cluster(), next)
-                    && apis.answering(List.of(next)).isEmpty()) {
-                throw new BeltException.InvalidInput(
-                                OperateProblem.NOT_READY,
-                                next.name() + " is a bare machine, without beltd")
-                        .withRemedy("belt repair " + next.name());
-            }
+        if (!Nodes.isNode(clusterContext.cluster(), next)
+                && Apis.of(clusterContext).answering(List.of(next)).isEmpty()) {
+            throw new BeltException.InvalidInput(
+                            OperateProblem.NOT_READY,
+                            next.name() + " is a bare machine, without beltd")
+                    .withRemedy("belt repair " + next.name());
         }
     }
 
@@ -111,16 +105,10 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     public static Relocation relocation(
             ClusterContext clusterContext, NodeSummary old, Machine next)
             throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            return Forecast.of(apis.manager().client())
-                    .join(
-                            next.name(),
-                            old.manager(),
-                            old.spec().textMap("Labels"),
-                            next.memoryBytes())
-                    .remove(List.of(old))
-                    .result();
-        }
+        return Forecast.of(Apis.of(clusterContext).manager().client())
+                .join(next.name(), old.manager(), old.spec().textMap("Labels"), next.memoryBytes())
+                .remove(List.of(old))
+                .result();
     }
 
     /// Refuses a replacement that would end a service for good. If the node is down, the service has ended already.
@@ -150,40 +138,33 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     /// @param old the node that leaves
     /// @param next the machine that takes its place
     public void run(NodeSummary old, Machine next) throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            var nodes = new NodeChanges(clusterContext, apis);
-            nodes.changeLabels(old.hostname(), labels -> with(labels, REPLACED_BY, next.name()));
-            progress.state(next.name(), "joining");
-            List<Outcome<String>> joined =
-                    Joiner.join(
-                            clusterContext,
-                            apis.manager().machine(),
-                            List.of(next),
-                            false,
-                            _ -> {});
-            OutcomeSummary.require(joined, "did not join");
-            Map<String, String> place =
-                    with(old.spec().textMap("Labels"), REPLACES, old.hostname());
-            place.keySet().removeAll(OF_OPERATIONS);
-            nodes.changeLabels(next.name(), present -> merged(place, present));
-            if (old.manager()) {
-                progress.state(next.name(), "promoting");
-                nodes.setRole(requireMember(nodes, next).id(), true);
-            }
-            progress.done(next.name(), "is a " + old.role());
-            progress.state(old.hostname(), "moving its tasks");
-            nodes.removeNode(old.id(), old.manager());
-            finish(apis, nodes, old.hostname(), next);
+        Apis apis = Apis.of(clusterContext);
+        var nodes = new NodeChanges(clusterContext, apis);
+        nodes.changeLabels(old.hostname(), labels -> with(labels, REPLACED_BY, next.name()));
+        progress.state(next.name(), "joining");
+        List<Outcome<String>> joined =
+                Joiner.join(
+                        clusterContext, apis.manager().machine(), List.of(next), false, _ -> {});
+        OutcomeSummary.require(joined, "did not join");
+        Map<String, String> place = with(old.spec().textMap("Labels"), REPLACES, old.hostname());
+        place.keySet().removeAll(OF_OPERATIONS);
+        nodes.changeLabels(next.name(), present -> merged(place, present));
+        if (old.manager()) {
+            progress.state(next.name(), "promoting");
+            nodes.setRole(requireMember(nodes, next).id(), true);
         }
+        progress.done(next.name(), "is a " + old.role());
+        progress.state(old.hostname(), "moving its tasks");
+        nodes.removeNode(old.id(), old.manager());
+        finish(apis, nodes, old.hostname(), next);
     }
 
     /// Does what is left after the old node was taken out of the cluster.
     ///
     /// @param old its name
     public void finish(String old, Machine next) throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            finish(apis, new NodeChanges(clusterContext, apis), old, next);
-        }
+        Apis apis = Apis.of(clusterContext);
+        finish(apis, new NodeChanges(clusterContext, apis), old, next);
     }
 
     private void finish(Apis apis, NodeChanges nodes, String old, Machine next)
@@ -240,7 +221,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
                     try {
                         apis.changes(apis.of(machine)).leave(true);
                     } catch (BeltException e) {
-                        clusterContext.invocation().out().detail(name + ": " + e.getMessage());
+                        clusterContext.out().detail(name + ": " + e.getMessage());
                     }
                 });
     }

@@ -40,7 +40,7 @@ record SilentManagers(String site, List<ManagerPlace> managers) {
             throws InterruptedException {
         List<ManagerPlace> tried =
                 ManagerPlace.reachedFrom(site, managers).stream().limit(TRIED).toList();
-        var ssh = new ClusterSsh(clusterContext.invocation(), clusterContext.cluster());
+        var ssh = new ClusterSsh(clusterContext);
         try (SshSession session =
                 ssh.clientForKnown(List.of(machine)).connect(ClusterSsh.target(machine))) {
             // an sshd that forwards nothing refuses the port of its own API, too

@@ -144,7 +144,6 @@ public final class SiteSurvey {
                     .toList();
         } catch (BeltException e) {
             clusterContext
-                    .invocation()
                     .out()
                     .detail(
                             "the ranges of "

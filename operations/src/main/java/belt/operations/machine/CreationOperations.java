@@ -99,7 +99,7 @@ public final class CreationOperations {
         this.clusterContext = clusterContext;
         this.progress = progress;
         this.boots = boots;
-        this.clock = clusterContext.invocation().environment().clock();
+        this.clock = clusterContext.environment().clock();
         this.ledger = ClusterLedger.of(clusterContext.cluster(), clock);
     }
 
@@ -251,7 +251,7 @@ public final class CreationOperations {
             throws InterruptedException {
         try (MachineProvider provider = open(creation)) {
             Collection<Machine> gone = new Rollback(context(provider), creation, spared).run();
-            new ClusterSsh(clusterContext.invocation(), clusterContext.cluster()).forget(gone);
+            new ClusterSsh(clusterContext).forget(gone);
             new SiteRules(clusterContext).follow();
             return gone;
         }
@@ -324,8 +324,8 @@ public final class CreationOperations {
                 ledger,
                 clusterContext.around(progress),
                 progress,
-                clusterContext.invocation().interrupts(),
-                clusterContext.invocation().limits().parallel(),
-                clusterContext.invocation().limits().timeout());
+                clusterContext.interrupts(),
+                clusterContext.limits().parallel(),
+                clusterContext.limits().timeout());
     }
 }

@@ -23,7 +23,7 @@ public final class CreatorLabel {
     /// Labels with the creator's and the cluster's, where the provider has tags.
     public static Map<String, String> sign(
             Map<String, String> labels, String provider, ClusterContext clusterContext) {
-        Environment environment = clusterContext.invocation().environment();
+        Environment environment = clusterContext.environment();
         if (!Providers.require(provider, environment).can(Capability.TAGS)) {
             return labels;
         }

@@ -78,9 +78,7 @@ public final class MachineOperations {
 
     /// Takes the cluster's lock for a command.
     public static StateLock lock(ClusterContext clusterContext, String command) {
-        return clusterContext
-                .cluster()
-                .lock(command, clusterContext.invocation().environment().clock());
+        return clusterContext.cluster().lock(command, clusterContext.environment().clock());
     }
 
     /// The same for work that a plan does too, without writing.
@@ -100,8 +98,7 @@ public final class MachineOperations {
         var machineOrder =
                 new OperatorAddress(clusterContext)
                         .guarded(
-                                Providers.require(
-                                        provider, clusterContext.invocation().environment()),
+                                Providers.require(provider, clusterContext.environment()),
                                 new MachineOrder(
                                         provider,
                                         request(provider, spec),
@@ -109,8 +106,7 @@ public final class MachineOperations {
                                         "up",
                                         new BareFinish().details()),
                                 true);
-        if (Providers.require(provider, clusterContext.invocation().environment())
-                .can(Capability.TAGS)) {
+        if (Providers.require(provider, clusterContext.environment()).can(Capability.TAGS)) {
             clusterContext.keepReach(provider, spec.options()); // others keep records of their own
         }
         List<Creation> earlier = creations.finishFor(machineOrder.request());
@@ -155,9 +151,7 @@ public final class MachineOperations {
 
     private CreateRequest request(String provider, MachineRequest spec) {
         String key =
-                new ClusterKeys(
-                                clusterContext.cluster(),
-                                clusterContext.invocation().environment().clock())
+                new ClusterKeys(clusterContext.cluster(), clusterContext.environment().clock())
                         .sshPublicKey();
         return CreateRequest.of(
                 spec.names(),
@@ -169,7 +163,7 @@ public final class MachineOperations {
 
     private void remember(List<Outcome<Machine>> outcomes) throws InterruptedException {
         List<Machine> made = OutcomeSummary.values(outcomes);
-        var ssh = new ClusterSsh(clusterContext.invocation(), clusterContext.cluster());
+        var ssh = new ClusterSsh(clusterContext);
         List<Machine> before = clusterContext.cluster().inventory().machines();
         ssh.follow(before, made);
         clusterContext.cluster().inventory().put(made);
@@ -204,7 +198,7 @@ public final class MachineOperations {
         boolean all =
                 groups.keySet().stream()
                         .allMatch(name ->
-                                Providers.require(name, clusterContext.invocation().environment())
+                                Providers.require(name, clusterContext.environment())
                                         .can(Capability.RESTART));
         if (all) {
             return perProvider(
@@ -246,7 +240,7 @@ public final class MachineOperations {
     /// Removes machines at their providers, each by its id, recorded before and after; removed ones are deleted from
     /// the inventory, the pinned keys and the creations that are still open.
     public List<Outcome<Machine>> delete(Collection<Machine> machines) throws InterruptedException {
-        InstantSource clock = clusterContext.invocation().environment().clock();
+        InstantSource clock = clusterContext.environment().clock();
         var operatorRemoval =
                 new OperatorRemoval(ClusterLedger.of(clusterContext.cluster(), clock), clock);
         List<Outcome<Machine>> outcomes =
@@ -254,8 +248,7 @@ public final class MachineOperations {
                         machines,
                         new CreationOperations(clusterContext, progress).open(),
                         name -> clusterContext.open(name, progress));
-        new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
-                .forget(OutcomeSummary.values(outcomes));
+        new ClusterSsh(clusterContext).forget(OutcomeSummary.values(outcomes));
         outcomes.forEach(outcome -> explainImported(outcome, machines));
         new SiteRules(clusterContext).follow();
         return outcomes;
@@ -294,7 +287,6 @@ public final class MachineOperations {
             } catch (BeltException.MissingCredentials | BeltException.Unreachable e) {
                 silent.add(name);
                 clusterContext
-                        .invocation()
                         .out()
                         .warn(
                                 "provider "
@@ -344,7 +336,7 @@ public final class MachineOperations {
             throws InterruptedException {
         var groups = byProvider(machines);
         for (String name : groups.keySet()) { // check all before changing the first
-            ProviderType type = Providers.require(name, clusterContext.invocation().environment());
+            ProviderType type = Providers.require(name, clusterContext.environment());
             if (!type.can(needed)) {
                 throw needed.missing(type);
             }
@@ -443,7 +435,6 @@ public final class MachineOperations {
                 }
             } catch (BeltException e) {
                 clusterContext
-                        .invocation()
                         .out()
                         .detail("provider " + name + " could not be asked: " + e.getMessage());
             } catch (InterruptedException e) {
@@ -452,8 +443,7 @@ public final class MachineOperations {
             }
         }
         if (changed && write) {
-            new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
-                    .follow(recorded, byName.values());
+            new ClusterSsh(clusterContext).follow(recorded, byName.values());
             clusterContext.cluster().inventory().save(byName.values());
         }
         return new Look(List.copyOf(byName.values()), vanished, reading.broken());

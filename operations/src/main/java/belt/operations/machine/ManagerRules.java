@@ -65,7 +65,6 @@ public final class ManagerRules {
         }
         if (!left.holds()) {
             clusterContext
-                    .invocation()
                     .out()
                     .warn(
                             hostname
@@ -98,7 +97,7 @@ public final class ManagerRules {
                                         LinkedHashMap::new,
                                         Collectors.toList()));
         for (String name : byProvider.keySet()) {
-            if (!Providers.require(name, clusterContext.invocation().environment())
+            if (!Providers.require(name, clusterContext.environment())
                     .can(Capability.MANAGER_RULES)) {
                 continue;
             }
@@ -111,7 +110,6 @@ public final class ManagerRules {
                                 .toList());
             } catch (BeltException e) {
                 clusterContext
-                        .invocation()
                         .out()
                         .warn(
                                 "the rules for managers at "

@@ -106,7 +106,6 @@ public final class OperatorAddress {
     private void openToEverybody(Seen seen) {
         try {
             clusterContext
-                    .invocation()
                     .prompt()
                     .confirm(
                             "nobody could tell your address ("
@@ -123,7 +122,7 @@ public final class OperatorAddress {
     }
 
     private void say(String line) {
-        clusterContext.invocation().out().say(line);
+        clusterContext.out().say(line);
     }
 
     /// `192.0.2.7/32, as node1 sees you`.
@@ -187,7 +186,7 @@ public final class OperatorAddress {
         URI endpoint = type.endpoint(context);
         return endpoint != null && isPrivate(endpoint)
                 ? towards(endpoint)
-                : seenByService(clusterContext.invocation().environment().env().get(SERVICE));
+                : seenByService(clusterContext.environment().env().get(SERVICE));
     }
 
     private ProviderContext context(Map<String, String> options) {
@@ -207,9 +206,7 @@ public final class OperatorAddress {
         if (asked.isEmpty()) {
             return Optional.empty();
         }
-        SshClient client =
-                new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
-                        .clientForKnown(asked);
+        SshClient client = new ClusterSsh(clusterContext).clientForKnown(asked);
         List<Fanout.Job<String>> jobs =
                 asked.stream()
                         .map(each -> new Fanout.Job<>(each.name(), () -> seenBy(client, each)))
@@ -224,10 +221,7 @@ public final class OperatorAddress {
                     }
                 }
                 case Outcome.Failed<String>(var node, var problem) ->
-                        clusterContext
-                                .invocation()
-                                .out()
-                                .detail(node + ": " + problem.getMessage());
+                        clusterContext.out().detail(node + ": " + problem.getMessage());
             }
         }
         return Optional.empty();

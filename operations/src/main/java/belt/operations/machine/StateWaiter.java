@@ -43,7 +43,7 @@ record StateWaiter(ClusterContext clusterContext, Progress progress) {
             }
         }
         var settled = new HashMap<String, Machine>();
-        Instant end = now().plus(clusterContext.invocation().limits().timeout());
+        Instant end = now().plus(clusterContext.limits().timeout());
         for (Duration pause = FIRST; !open.isEmpty(); pause = longer(pause)) {
             for (Machine seen : provider.list(Selection.cluster())) {
                 boolean done = seen.state() == wanted || seen.state() == MachineState.FAILED;
@@ -103,7 +103,7 @@ record StateWaiter(ClusterContext clusterContext, Progress progress) {
                                 + " is not "
                                 + MachineOperations.word(wanted)
                                 + " after "
-                                + Durations.text(clusterContext.invocation().limits().timeout()));
+                                + Durations.text(clusterContext.limits().timeout()));
         late.withDetail("the provider took the request and continues it");
         return wanted == MachineState.STOPPED
                 ? late.withRemedy("belt machine kill " + node)
@@ -116,6 +116,6 @@ record StateWaiter(ClusterContext clusterContext, Progress progress) {
     }
 
     private Instant now() {
-        return clusterContext.invocation().environment().clock().instant();
+        return clusterContext.environment().clock().instant();
     }
 }

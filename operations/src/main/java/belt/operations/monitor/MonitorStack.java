@@ -76,7 +76,7 @@ public final class MonitorStack {
         if (database == Database.INFLUXDB) {
             manager.requireNode(node);
         }
-        Path compose = clusterContext.invocation().environment().home().resolve(database.compose);
+        Path compose = clusterContext.environment().home().resolve(database.compose);
         var values =
                 new LinkedHashMap<String, String>(
                         database == Database.PROMETHEUS ? forPrometheus() : forInfluxDb());
@@ -84,7 +84,7 @@ public final class MonitorStack {
         values.put("BELT_MONITOR_NODE", node);
         values.put("BELT_MONITOR_PORT", Integer.toString(port));
         values.put("BELT_MONITOR_DIGEST", digest(compose, values));
-        Environment environment = clusterContext.invocation().environment();
+        Environment environment = clusterContext.environment();
         for (Map.Entry<String, String> each : values.entrySet()) {
             environment = environment.with(each.getKey(), each.getValue());
         }
@@ -169,10 +169,7 @@ public final class MonitorStack {
 
     private Map<String, String> forPrometheus() {
         Path folder = clusterContext.cluster().folder();
-        var keys =
-                new ClusterKeys(
-                        clusterContext.cluster(),
-                        clusterContext.invocation().environment().clock());
+        var keys = new ClusterKeys(clusterContext.cluster(), clusterContext.environment().clock());
         boolean needed = writes() && !Files.exists(folder.resolve(CERTIFICATE));
         Map<String, String> made = needed ? keys.issueReader(NAME) : Map.of();
         var values = new LinkedHashMap<String, String>();

@@ -41,33 +41,31 @@ record ManagerNews(ClusterContext clusterContext) {
                 Nodes.all(clusterContext.cluster()).stream()
                         .filter(each -> each.state() == MachineState.ACTIVE)
                         .toList();
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            List<ManagerPlace> managers = managers(apis, sites, running);
-            List<String> moved =
-                    managers.stream()
-                            .map(ManagerPlace::name)
-                            .filter(name -> members.containsKey(name) && members.get(name).moved())
-                            .toList();
-            List<Machine> told =
-                    running.stream()
-                            .filter(each -> !moved.isEmpty() || members.containsKey(each.name()))
-                            .filter(each ->
-                                    managers.stream()
-                                            .anyMatch(manager ->
-                                                    !manager.site()
-                                                            .equals(sites.network(each).site())))
-                            .toList();
-            boolean allMoved = !moved.isEmpty() && moved.size() == managers.size();
-            List<Machine> silent = tell(apis, sites, managers, told, false);
-            List<Machine> withoutApi =
-                    silent.stream().filter(each -> !members.containsKey(each.name())).toList();
-            if (allMoved && !withoutApi.isEmpty()) {
-                // provisioning brings back an API that is silent, and ends here again
-                new NodeProvisioning(clusterContext, Progress.NONE)
-                        .keepingVersions(true)
-                        .provision(withoutApi);
-                tell(apis, sites, managers, withoutApi, true);
-            }
+        Apis apis = Apis.of(clusterContext);
+        List<ManagerPlace> managers = managers(apis, sites, running);
+        List<String> moved =
+                managers.stream()
+                        .map(ManagerPlace::name)
+                        .filter(name -> members.containsKey(name) && members.get(name).moved())
+                        .toList();
+        List<Machine> told =
+                running.stream()
+                        .filter(each -> !moved.isEmpty() || members.containsKey(each.name()))
+                        .filter(each ->
+                                managers.stream()
+                                        .anyMatch(manager ->
+                                                !manager.site().equals(sites.network(each).site())))
+                        .toList();
+        boolean allMoved = !moved.isEmpty() && moved.size() == managers.size();
+        List<Machine> silent = tell(apis, sites, managers, told, false);
+        List<Machine> withoutApi =
+                silent.stream().filter(each -> !members.containsKey(each.name())).toList();
+        if (allMoved && !withoutApi.isEmpty()) {
+            // provisioning brings back an API that is silent, and ends here again
+            new NodeProvisioning(clusterContext, Progress.NONE)
+                    .keepingVersions(true)
+                    .provision(withoutApi);
+            tell(apis, sites, managers, withoutApi, true);
         }
     }
 
@@ -80,10 +78,7 @@ record ManagerNews(ClusterContext clusterContext) {
                 return ManagerPlace.of(clusterContext.cluster(), manager.client().nodes());
             }
         } catch (BeltException e) {
-            clusterContext
-                    .invocation()
-                    .out()
-                    .detail("the cluster does not answer: " + e.getMessage());
+            clusterContext.out().detail("the cluster does not answer: " + e.getMessage());
         }
         return apis.answering(running).stream()
                 .filter(Apis.Reached::manager)
@@ -132,8 +127,7 @@ record ManagerNews(ClusterContext clusterContext) {
                                         }))
                         .toList();
         var failed = new HashMap<String, String>();
-        for (Outcome<Machine> outcome :
-                new Fanout(clusterContext.invocation().limits().parallel()).run(jobs)) {
+        for (Outcome<Machine> outcome : new Fanout(clusterContext.limits().parallel()).run(jobs)) {
             if (outcome instanceof Outcome.Failed<Machine>(var name, var problem)) {
                 failed.put(
                         name,
@@ -142,12 +136,9 @@ record ManagerNews(ClusterContext clusterContext) {
         }
         failed.forEach((name, line) -> {
             if (last) {
-                clusterContext
-                        .invocation()
-                        .out()
-                        .warn(line + "; belt repair " + name + " does that");
+                clusterContext.out().warn(line + "; belt repair " + name + " does that");
             } else {
-                clusterContext.invocation().out().detail(line);
+                clusterContext.out().detail(line);
             }
         });
         return machines.stream().filter(each -> failed.containsKey(each.name())).toList();

@@ -70,7 +70,7 @@ public final class NodeProvisioning {
     public NodeProvisioning(ClusterContext clusterContext, Progress progress) {
         this.clusterContext = clusterContext;
         this.progress = progress;
-        this.bundles = NodeBundles.of(clusterContext.invocation().environment());
+        this.bundles = NodeBundles.of(clusterContext.environment());
     }
 
     /// Gives each machine a new server certificate, however young the present one is.
@@ -125,10 +125,7 @@ public final class NodeProvisioning {
     ///
     /// @return one outcome a machine
     public List<Outcome<Plan>> pending(Collection<Machine> machines) throws InterruptedException {
-        var keys =
-                new ClusterKeys(
-                        clusterContext.cluster(),
-                        clusterContext.invocation().environment().clock());
+        var keys = new ClusterKeys(clusterContext.cluster(), clusterContext.environment().clock());
         OperatorCa ca = keys.operatorCa();
         var requests = new ArrayList<NodeProvisioner.NodeRequest>();
         int nodes = clusterContext.cluster().inventory().machines().size();
@@ -146,15 +143,14 @@ public final class NodeProvisioning {
         }
         return provisioner()
                 .plans(
-                        new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
-                                .reader(machines),
+                        new ClusterSsh(clusterContext).reader(machines),
                         requests,
-                        clusterContext.invocation().limits().parallel());
+                        clusterContext.limits().parallel());
     }
 
     private NodeProvisioner provisioner() {
         return new NodeProvisioner(
-                new FactsReader(clusterContext.invocation().environment().clock()),
+                new FactsReader(clusterContext.environment().clock()),
                 new NodeFileRenderer(),
                 new StepRunner(BundleCarrier.upload()));
     }
@@ -162,10 +158,7 @@ public final class NodeProvisioning {
     /// @return one outcome a machine
     public List<Outcome<NodeProvisioner.Provisioned>> provision(Collection<Machine> machines)
             throws InterruptedException {
-        var keys =
-                new ClusterKeys(
-                        clusterContext.cluster(),
-                        clusterContext.invocation().environment().clock());
+        var keys = new ClusterKeys(clusterContext.cluster(), clusterContext.environment().clock());
         OperatorCa ca = keys.operatorCa();
         keys.ensureClientCertificate(System.getProperty("user.name", "operator"));
         var specs = new ArrayList<NodeProvisioner.NodeRequest>();
@@ -188,19 +181,16 @@ public final class NodeProvisioning {
         }
         var limits =
                 new NodeProvisioner.Limits(
-                        clusterContext.invocation().limits().parallel(),
-                        clusterContext.invocation().limits().timeout(),
+                        clusterContext.limits().parallel(),
+                        clusterContext.limits().timeout(),
                         Duration.ofSeconds(20),
-                        clusterContext.invocation().interrupts());
+                        clusterContext.interrupts());
         var byName = new HashMap<String, Machine>();
         machines.forEach(machine -> byName.put(machine.name(), machine));
         List<Outcome<NodeProvisioner.Provisioned>> outcomes =
                 provisioner()
                         .provision(
-                                new ClusterSsh(
-                                                clusterContext.invocation(),
-                                                clusterContext.cluster())
-                                        .client(machines),
+                                new ClusterSsh(clusterContext).client(machines),
                                 specs,
                                 limits,
                                 listener(byName));
@@ -227,12 +217,8 @@ public final class NodeProvisioning {
                 Nodes.markProvisioned(clusterContext.cluster(), machine);
                 remember(machine, done.addresses());
                 progress.done(node, done.changed() ? "node is ready" : "nothing to do");
-                done.warnings()
-                        .forEach(
-                                text -> clusterContext.invocation().out().warn(node + ": " + text));
-                done.notes()
-                        .forEach(note ->
-                                clusterContext.invocation().out().detail(node + ": " + note));
+                done.warnings().forEach(text -> clusterContext.out().warn(node + ": " + text));
+                done.notes().forEach(note -> clusterContext.out().detail(node + ": " + note));
             }
             case Outcome.Failed<NodeProvisioner.Provisioned>(var node, var problem) -> {
                 log.failed(node, problem);
@@ -363,7 +349,7 @@ public final class NodeProvisioning {
         if (!sameCa
                 && Nodes.isExternal(machine)
                 && facts.content(NodePaths.TLS_CA).isPresent()
-                && !clusterContext.invocation().prompt().accepts(Risk.DATA_LOSS)) {
+                && !clusterContext.prompt().accepts(Risk.DATA_LOSS)) {
             throw OtherCluster.refusal(
                     clusterContext.invocation().workspace(),
                     machine,
@@ -434,7 +420,6 @@ public final class NodeProvisioning {
                 HelloSource.write(clusterContext.cluster().folder());
         if (hello.isEmpty()) {
             clusterContext
-                    .invocation()
                     .out()
                     .warn(
                             "the machines get no image hello: it is made of the package "

@@ -30,17 +30,16 @@ public record WireGuardSetup(ClusterContext clusterContext) {
                         .filter(each ->
                                 each.state() == MachineState.ACTIVE && !each.addresses().isEmpty())
                         .toList();
-        SshClient ssh =
-                new ClusterSsh(clusterContext.invocation(), clusterContext.cluster()).client(nodes);
+        SshClient ssh = new ClusterSsh(clusterContext).client(nodes);
         List<Fanout.Job<List<String>>> jobs =
                 nodes.stream()
                         .map(each -> new Fanout.Job<>(each.name(), () -> install(ssh, each)))
                         .toList();
         for (Outcome<List<String>> outcome :
-                new Fanout(clusterContext.invocation().limits().parallel()).run(jobs)) {
+                new Fanout(clusterContext.limits().parallel()).run(jobs)) {
             switch (outcome) {
                 case Outcome.Done<List<String>>(_, var notes) ->
-                        notes.forEach(clusterContext.invocation().out()::warn);
+                        notes.forEach(clusterContext.out()::warn);
                 case Outcome.Failed<List<String>>(var name, var problem) -> warn(name, problem);
             }
         }
@@ -48,7 +47,6 @@ public record WireGuardSetup(ClusterContext clusterContext) {
 
     private void warn(String name, BeltException problem) {
         clusterContext
-                .invocation()
                 .out()
                 .warn(
                         name
@@ -62,7 +60,7 @@ public record WireGuardSetup(ClusterContext clusterContext) {
     private List<String> install(SshClient ssh, Machine machine) throws InterruptedException {
         try (SshSession session = ssh.connect(ClusterSsh.target(machine))) {
             HostFacts facts =
-                    new FactsReader(clusterContext.invocation().environment().clock())
+                    new FactsReader(clusterContext.environment().clock())
                             .read(
                                     session,
                                     new FactsReader.Request(
@@ -73,7 +71,7 @@ public record WireGuardSetup(ClusterContext clusterContext) {
                             WireGuardPackages.step(facts).stream().toList(),
                             List.of());
             return new StepRunner(BundleCarrier.upload())
-                    .run(session, plan, _ -> {}, clusterContext.invocation().interrupts());
+                    .run(session, plan, _ -> {}, clusterContext.interrupts());
         }
     }
 }

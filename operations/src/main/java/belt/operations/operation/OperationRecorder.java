@@ -55,7 +55,8 @@ public record OperationRecorder(ClusterContext clusterContext, String command, R
 
     /// In place of {@link #run} if there is no work: an earlier run may have done all of it, and ended before it could say so.
     public void nothingLeft() throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation().silent(), clusterContext.cluster())) {
+        try {
+            Apis apis = Apis.of(clusterContext.silent());
             new OperationRecords(apis).finish(command, now());
         } catch (BeltException e) {
             say("no record in the cluster was ended: " + e.getMessage());
@@ -85,8 +86,8 @@ public record OperationRecorder(ClusterContext clusterContext, String command, R
 
         @Override
         public void run() {
-            try (Apis apis =
-                    Apis.of(clusterContext.invocation().silent(), clusterContext.cluster())) {
+            try {
+                Apis apis = Apis.of(clusterContext.silent());
                 var records = new OperationRecords(apis);
                 Optional<ClusterOperation> record = begin(records);
                 if (record.isEmpty()) {
@@ -138,14 +139,14 @@ public record OperationRecorder(ClusterContext clusterContext, String command, R
     }
 
     private void say(String line) {
-        clusterContext.invocation().out().detail(line);
+        clusterContext.out().detail(line);
     }
 
     private String who() {
-        return CreatorLabel.of(clusterContext.invocation().environment());
+        return CreatorLabel.of(clusterContext.environment());
     }
 
     private Instant now() {
-        return clusterContext.invocation().environment().clock().instant();
+        return clusterContext.environment().clock().instant();
     }
 }

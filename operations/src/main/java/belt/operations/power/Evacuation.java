@@ -89,13 +89,13 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
         }
         now.findLoss()
                 .ifPresent(loss -> {
-                    if (!clusterContext.invocation().prompt().accepts(Risk.DATA_LOSS)) {
+                    if (!clusterContext.prompt().accepts(Risk.DATA_LOSS)) {
                         throw new BeltException.Refused(
                                         RequestProblem.RISK,
                                         "the risk data-loss was not accepted: " + loss)
                                 .withDetail("this is new since the command began; run it again");
                     }
-                    clusterContext.invocation().out().warn(loss);
+                    clusterContext.out().warn(loss);
                 });
     }
 
@@ -158,10 +158,10 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
 
     private void await(Set<String> ids, Map<String, Long> before) throws InterruptedException {
         var stalls = new HashMap<String, StallDetector>();
-        Deadline deadline = Deadline.in(clusterContext.invocation().limits().timeout());
+        Deadline deadline = Deadline.in(clusterContext.limits().timeout());
         Set<String> missing = Set.of();
         do {
-            clusterContext.invocation().interrupts().check();
+            clusterContext.interrupts().check();
             try {
                 ClusterClient client = apis.manager().client();
                 // in this order: a task that is being stopped still counts for its service
@@ -171,7 +171,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
                     return;
                 }
             } catch (BeltException.Unreachable e) { // a new leader is being elected
-                clusterContext.invocation().out().detail(String.valueOf(e.getMessage()));
+                clusterContext.out().detail(String.valueOf(e.getMessage()));
             }
         } while (deadline.pause(INTERVAL));
         throw new BeltException.StillRunning(
@@ -201,7 +201,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
                                             "_up-to-date",
                                             List.of("true"))),
                             RESTART_DELAY,
-                            clusterContext.invocation().environment().clock().instant())
+                            clusterContext.environment().clock().instant())
                     .ifPresent(stall -> {
                         throw new BeltException.Refused(
                                         ServiceProblem.NO_ROOM,

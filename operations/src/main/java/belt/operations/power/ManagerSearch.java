@@ -35,19 +35,18 @@ record ManagerSearch(Invocation invocation, ClusterState cluster) {
             return Managers.NONE;
         }
         int asked = Math.min(SOME, nodes.size());
-        try (Apis apis = Apis.of(invocation, cluster)) {
-            var answering = new ArrayList<>(apis.answering(nodes.subList(0, asked)));
-            Optional<List<NodeSummary>> known = findNodes(answering);
-            if (known.isEmpty() && thorough && !answering.isEmpty()) {
-                List<Apis.Reached> rest = apis.answering(nodes.subList(asked, nodes.size()));
-                asked = nodes.size();
-                answering.addAll(rest);
-                known = findNodes(rest);
-            }
-            return known.isPresent()
-                    ? confirmed(known.get(), nodes.subList(0, asked), answering)
-                    : unknown(nodes, answering);
+        Apis apis = Apis.of(invocation, cluster);
+        var answering = new ArrayList<>(apis.answering(nodes.subList(0, asked)));
+        Optional<List<NodeSummary>> known = findNodes(answering);
+        if (known.isEmpty() && thorough && !answering.isEmpty()) {
+            List<Apis.Reached> rest = apis.answering(nodes.subList(asked, nodes.size()));
+            asked = nodes.size();
+            answering.addAll(rest);
+            known = findNodes(rest);
         }
+        return known.isPresent()
+                ? confirmed(known.get(), nodes.subList(0, asked), answering)
+                : unknown(nodes, answering);
     }
 
     /// The likeliest managers first: workers that joined by themselves have no certificate.

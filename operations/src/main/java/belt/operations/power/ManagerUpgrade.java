@@ -39,7 +39,7 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
     public void run(ManagerUpgradePlan plan) throws InterruptedException {
         progress.expect(plan.steps().size());
         for (Step step : plan.steps()) {
-            clusterContext.invocation().interrupts().check();
+            clusterContext.interrupts().check();
             upgrade(step);
             progress.done(step.machine().name(), "upgraded, manager again");
         }
@@ -69,7 +69,8 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
 
     /// Whether it is one now; where no manager answers, it may be.
     private boolean isWorker(Step step) throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
+        try {
+            Apis apis = Apis.of(clusterContext);
             return apis.manager().client().requireNode(step.node().id()).role().equals("worker");
         } catch (BeltException _) {
             return true;
@@ -79,15 +80,12 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
     /// The cluster has one manager fewer until somebody continues.
     private void sayWorker(String name) {
         clusterContext
-                .invocation()
                 .out()
                 .warn(name + " is a worker for now: " + command + " makes it a manager again");
     }
 
     private void requireReady(Step step) throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            requireQuorumWithout(apis, step.machine().name());
-        }
+        requireQuorumWithout(Apis.of(clusterContext), step.machine().name());
         if (step.change() == null) {
             requirePlan(step.machine());
         }
@@ -95,24 +93,21 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
 
     private void demote(Step step) throws InterruptedException {
         String name = step.machine().name();
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            var nodes = new NodeChanges(clusterContext, apis);
-            progress.state(name, "demoting");
-            nodes.changeLabels(name, labels -> marked(labels, true));
-            nodes.setRole(step.node().id(), false);
-        }
+        var nodes = new NodeChanges(clusterContext, Apis.of(clusterContext));
+        progress.state(name, "demoting");
+        nodes.changeLabels(name, labels -> marked(labels, true));
+        nodes.setRole(step.node().id(), false);
     }
 
     /// @param problem why the machine was not changed; null if it was
     private void promote(Step step, @Nullable BeltException problem) throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            var nodes = new NodeChanges(clusterContext, apis);
-            if (problem != null && !answers(apis, step)) {
-                throw problem; // a worker for now: running the command again continues it
-            }
-            progress.state(step.machine().name(), "promoting");
-            nodes.setRole(step.node().id(), true);
+        Apis apis = Apis.of(clusterContext);
+        var nodes = new NodeChanges(clusterContext, apis);
+        if (problem != null && !answers(apis, step)) {
+            throw problem; // a worker for now: running the command again continues it
         }
+        progress.state(step.machine().name(), "promoting");
+        nodes.setRole(step.node().id(), true);
     }
 
     /// The leader calls a restarting node ready for two minutes, so its own API is asked too.
@@ -123,11 +118,10 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
     }
 
     private void settle(Step step) throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            awaitReachable(apis, step);
-            new NodeChanges(clusterContext, apis)
-                    .changeLabels(step.machine().name(), labels -> marked(labels, false));
-        }
+        Apis apis = Apis.of(clusterContext);
+        awaitReachable(apis, step);
+        new NodeChanges(clusterContext, apis)
+                .changeLabels(step.machine().name(), labels -> marked(labels, false));
     }
 
     /// A manager that cannot be upgraded is not demoted: it must be possible to log in, and the node bundle must be
@@ -196,9 +190,9 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
 
     /// A manager counts once it has the log and answers the others.
     private void awaitReachable(Apis apis, Step step) throws InterruptedException {
-        Deadline deadline = Deadline.in(clusterContext.invocation().limits().timeout());
+        Deadline deadline = Deadline.in(clusterContext.limits().timeout());
         while (!isReachable(apis, step.node().id())) {
-            clusterContext.invocation().interrupts().check();
+            clusterContext.interrupts().check();
             if (!deadline.pause(INTERVAL)) {
                 throw new BeltException.StillRunning(
                                 OperateProblem.NOT_READY,

@@ -233,20 +233,18 @@ public record ManagerUpgradePlan(
 
     /// What becomes of tasks: a demoted manager loses those that must run on a manager, a stopped one all.
     public Relocation relocation(ClusterContext clusterContext) throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation().silent(), clusterContext.cluster())) {
-            Forecast forecast = Forecast.of(apis.manager().client());
-            for (Step step : steps) {
-                NodeSummary node = step.node();
-                if (step.change() != null && step.change().down()) {
-                    forecast.drain(List.of(node));
-                } else if (step.changesMachine()) {
-                    forecast.change(node, node.spec().put("worker", "Role"));
-                }
-                forecast.settle();
-                forecast.change(node, node.spec().put("manager", "Role"));
+        Forecast forecast = Forecast.of(Apis.of(clusterContext.silent()).manager().client());
+        for (Step step : steps) {
+            NodeSummary node = step.node();
+            if (step.change() != null && step.change().down()) {
+                forecast.drain(List.of(node));
+            } else if (step.changesMachine()) {
+                forecast.change(node, node.spec().put("worker", "Role"));
             }
-            return forecast.result();
+            forecast.settle();
+            forecast.change(node, node.spec().put("manager", "Role"));
         }
+        return forecast.result();
     }
 
     /// How many machines are stopped for their new size.

@@ -46,18 +46,14 @@ public record NodeCleanup(ClusterContext clusterContext, Progress progress) {
         if (servers.isEmpty()) {
             return;
         }
-        SshClient ssh =
-                new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
-                        .client(servers);
+        SshClient ssh = new ClusterSsh(clusterContext).client(servers);
         List<Fanout.Job<Machine>> jobs =
                 servers.stream()
                         .map(machine -> new Fanout.Job<>(machine.name(), () -> clean(machine, ssh)))
                         .toList();
-        for (Outcome<Machine> outcome :
-                new Fanout(clusterContext.invocation().limits().parallel()).run(jobs)) {
+        for (Outcome<Machine> outcome : new Fanout(clusterContext.limits().parallel()).run(jobs)) {
             if (outcome instanceof Outcome.Failed<Machine>(var name, var problem)) {
                 clusterContext
-                        .invocation()
                         .out()
                         .warn("beltd was not taken off " + name + ": " + problem.getMessage());
             }
@@ -77,11 +73,10 @@ public record NodeCleanup(ClusterContext clusterContext, Progress progress) {
         SshTarget target = ClusterSsh.target(machine);
         try (SshSession session = ssh.connect(target)) {
             HostFacts facts =
-                    new FactsReader(clusterContext.invocation().environment().clock())
+                    new FactsReader(clusterContext.environment().clock())
                             .read(session, NodeRemover.request());
             if (isOthers(facts)) {
                 clusterContext
-                        .invocation()
                         .out()
                         .warn(machine.name() + " is a node of another belt cluster: left as it is");
                 return machine;
@@ -93,20 +88,16 @@ public record NodeCleanup(ClusterContext clusterContext, Progress progress) {
             }
             progress.state(machine.name(), "taking beltd off");
             Plan plan = NodeRemover.plan(machine.name(), facts, false);
-            plan.notes()
-                    .forEach(note ->
-                            clusterContext.invocation().out().say(machine.name() + ": " + note));
+            plan.notes().forEach(note -> clusterContext.out().say(machine.name() + ": " + note));
             new StepRunner(BundleCarrier.upload())
-                    .run(session, plan, _ -> {}, clusterContext.invocation().interrupts());
+                    .run(session, plan, _ -> {}, clusterContext.interrupts());
         }
         return machine;
     }
 
     private boolean isOthers(HostFacts facts) {
         String ours =
-                new ClusterKeys(
-                                clusterContext.cluster(),
-                                clusterContext.invocation().environment().clock())
+                new ClusterKeys(clusterContext.cluster(), clusterContext.environment().clock())
                         .operatorCa()
                         .rootPem();
         return facts.content(NodePaths.TLS_CA)
@@ -116,13 +107,11 @@ public record NodeCleanup(ClusterContext clusterContext, Progress progress) {
 
     /// Its tasks end with its membership. A beltd that does not answer is stopped like the others.
     private void leave(Machine machine) {
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
+        try {
+            Apis apis = Apis.of(clusterContext);
             apis.changes(apis.of(machine)).leave(true);
         } catch (BeltException e) {
-            clusterContext
-                    .invocation()
-                    .out()
-                    .detail(machine.name() + " did not leave: " + e.getMessage());
+            clusterContext.out().detail(machine.name() + " did not leave: " + e.getMessage());
         }
     }
 }

@@ -48,7 +48,8 @@ public record NodeUpgrade(
     private List<Outcome<Machine>> together(List<Step> steps) throws InterruptedException {
         List<NodeSummary> moving = steps.stream().filter(Step::interrupts).map(Step::node).toList();
         var failed = new HashMap<String, BeltException>();
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
+        try {
+            Apis apis = Apis.of(clusterContext);
             steps.stream()
                     .filter(Step::interrupts)
                     .forEach(step -> progress.state(step.machine().name(), "moving its tasks"));
@@ -107,7 +108,7 @@ public record NodeUpgrade(
             return reboots;
         }
         SshClient ssh =
-                new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
+                new ClusterSsh(clusterContext)
                         .client(upgraded.stream().map(Step::machine).toList());
         List<Fanout.Job<Boolean>> jobs =
                 upgraded.stream()
@@ -115,8 +116,7 @@ public record NodeUpgrade(
                                 new Fanout.Job<>(
                                         step.machine().name(), () -> upgradePackages(ssh, step)))
                         .toList();
-        for (Outcome<Boolean> outcome :
-                new Fanout(clusterContext.invocation().limits().parallel()).run(jobs)) {
+        for (Outcome<Boolean> outcome : new Fanout(clusterContext.limits().parallel()).run(jobs)) {
             switch (outcome) {
                 case Outcome.Done<Boolean>(var name, var reboot) -> {
                     if (reboot) {
@@ -156,16 +156,15 @@ public record NodeUpgrade(
         if (moved.isEmpty()) {
             return;
         }
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            var ready = new ArrayList<NodeSummary>();
-            for (NodeSummary node : moved) {
-                if (!failed.containsKey(node.hostname()) || isBack(apis, node)) {
-                    ready.add(node);
-                }
+        Apis apis = Apis.of(clusterContext);
+        var ready = new ArrayList<NodeSummary>();
+        for (NodeSummary node : moved) {
+            if (!failed.containsKey(node.hostname()) || isBack(apis, node)) {
+                ready.add(node);
             }
-            new Evacuation(clusterContext, apis).end(ready);
-            sayDrained(moved.stream().filter(node -> !ready.contains(node)).toList());
         }
+        new Evacuation(clusterContext, apis).end(ready);
+        sayDrained(moved.stream().filter(node -> !ready.contains(node)).toList());
     }
 
     /// The leader calls a restarting node ready for two minutes, so its own API is asked too.
@@ -185,7 +184,6 @@ public record NodeUpgrade(
         }
         List<String> names = nodes.stream().map(NodeSummary::hostname).toList();
         clusterContext
-                .invocation()
                 .out()
                 .warn(
                         String.join(", ", names)

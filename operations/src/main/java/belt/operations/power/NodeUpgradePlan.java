@@ -145,9 +145,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
             ClusterContext clusterContext, List<Machine> machines, Scope scope)
             throws InterruptedException {
         boolean refresh = !clusterContext.invocation().planning();
-        SshClient ssh =
-                new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
-                        .reader(machines);
+        SshClient ssh = new ClusterSsh(clusterContext).reader(machines);
         List<Fanout.Job<Newer>> jobs =
                 machines.stream()
                         .map(machine ->
@@ -155,8 +153,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
                                         machine.name(), () -> newer(ssh, machine, scope, refresh)))
                         .toList();
         var found = new HashMap<String, Newer>();
-        for (Outcome<Newer> outcome :
-                new Fanout(clusterContext.invocation().limits().parallel()).run(jobs)) {
+        for (Outcome<Newer> outcome : new Fanout(clusterContext.limits().parallel()).run(jobs)) {
             switch (outcome) {
                 case Outcome.Done<Newer>(var name, var value) -> found.put(name, value);
                 case Outcome.Failed<Newer>(_, var problem) -> throw problem;
@@ -207,11 +204,9 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
                         .map(batch ->
                                 batch.stream().filter(Step::interrupts).map(Step::node).toList())
                         .toList();
-        try (Apis apis = Apis.of(clusterContext.invocation().silent(), clusterContext.cluster())) {
-            return Forecast.of(apis.manager().client())
-                    .inTurn(groups, Evacuation::availabilityAfter)
-                    .result();
-        }
+        return Forecast.of(Apis.of(clusterContext.silent()).manager().client())
+                .inTurn(groups, Evacuation::availabilityAfter)
+                .result();
     }
 
     /// The plan, a line a node.

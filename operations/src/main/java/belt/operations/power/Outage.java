@@ -40,7 +40,8 @@ public record Outage(ClusterContext clusterContext, Managers managers, Set<Strin
         if (managers.nodesOf(machines).isEmpty()) {
             return Relocation.NONE;
         }
-        try (Apis apis = Apis.of(clusterContext.invocation().silent(), clusterContext.cluster())) {
+        try {
+            Apis apis = Apis.of(clusterContext.silent());
             return change.apply(Forecast.of(apis.manager().client())).result();
         } catch (BeltException e) {
             return Relocation.unknown(machines, String.valueOf(e.getMessage()));

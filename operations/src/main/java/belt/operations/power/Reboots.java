@@ -33,29 +33,26 @@ record Reboots(ClusterContext clusterContext, Progress progress) {
             outcomes.addAll(new MachineOperations(clusterContext, progress).restart(powered));
         }
         if (!others.isEmpty()) {
-            SshClient ssh =
-                    new ClusterSsh(clusterContext.invocation(), clusterContext.cluster())
-                            .client(others);
+            SshClient ssh = new ClusterSsh(clusterContext).client(others);
             List<Fanout.Job<Machine>> jobs =
                     others.stream()
                             .map(each -> new Fanout.Job<>(each.name(), () -> overSsh(ssh, each)))
                             .toList();
-            outcomes.addAll(new Fanout(clusterContext.invocation().limits().parallel()).run(jobs));
+            outcomes.addAll(new Fanout(clusterContext.limits().parallel()).run(jobs));
         }
         return outcomes;
     }
 
     private boolean hasPowerControl(Machine machine) {
-        ProviderType type =
-                Providers.require(machine.provider(), clusterContext.invocation().environment());
+        ProviderType type = Providers.require(machine.provider(), clusterContext.environment());
         return type.can(Capability.RESTART) || type.can(Capability.STOP_START);
     }
 
     private Machine overSsh(SshClient ssh, Machine machine) throws InterruptedException {
         Reboot.Login login = () -> ssh.connect(ClusterSsh.target(machine));
-        Duration limit = clusterContext.invocation().limits().timeout();
+        Duration limit = clusterContext.limits().timeout();
         try (SshSession session = login.connect()) {
-            Reboot.run(session, login, limit, clusterContext.invocation().interrupts())
+            Reboot.run(session, login, limit, clusterContext.interrupts())
                     .orElseThrow(() ->
                             new BeltException.StillRunning(
                                             OperateProblem.NOT_READY,

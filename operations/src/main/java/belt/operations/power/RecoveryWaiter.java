@@ -63,31 +63,28 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean 
                 .map(Machine::name)
                 .filter(name -> !failed.containsKey(name))
                 .forEach(waiting::add);
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            Deadline deadline = Deadline.in(clusterContext.invocation().limits().timeout());
-            while (!waiting.isEmpty() && !deadline.passed()) {
-                clusterContext.invocation().interrupts().check();
-                waiting.removeAll(ready(apis));
-                if (!waiting.isEmpty()) {
-                    Set<String> locked =
-                            locked(
-                                    apis,
-                                    machines.stream()
-                                            .filter(each -> waiting.contains(each.name()))
-                                            .toList());
-                    waiting.forEach(name ->
-                            progress.state(
-                                    name,
-                                    locked.contains(name)
-                                            ? "is locked, waiting for: belt --host "
-                                                    + name
-                                                    + " docker swarm unlock"
-                                            : "waiting for its node to be ready"));
-                    Deadline.in(POLL_INTERVAL)
-                            .await(
-                                    POLL_INTERVAL,
-                                    clusterContext.invocation().interrupts()::requested);
-                }
+        Apis apis = Apis.of(clusterContext);
+        Deadline deadline = Deadline.in(clusterContext.limits().timeout());
+        while (!waiting.isEmpty() && !deadline.passed()) {
+            clusterContext.interrupts().check();
+            waiting.removeAll(ready(apis));
+            if (!waiting.isEmpty()) {
+                Set<String> locked =
+                        locked(
+                                apis,
+                                machines.stream()
+                                        .filter(each -> waiting.contains(each.name()))
+                                        .toList());
+                waiting.forEach(name ->
+                        progress.state(
+                                name,
+                                locked.contains(name)
+                                        ? "is locked, waiting for: belt --host "
+                                                + name
+                                                + " docker swarm unlock"
+                                        : "waiting for its node to be ready"));
+                Deadline.in(POLL_INTERVAL)
+                        .await(POLL_INTERVAL, clusterContext.interrupts()::requested);
             }
         }
         waiting.forEach(name ->
@@ -116,7 +113,8 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean 
             return;
         }
         Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
+        try {
+            Apis apis = Apis.of(clusterContext);
             ClusterClient client = apis.manager().client();
             for (NodeSummary node : client.nodes()) {
                 if (names.contains(node.hostname())) {
@@ -125,7 +123,6 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean 
             }
         } catch (BeltException e) {
             clusterContext
-                    .invocation()
                     .out()
                     .detail("label " + RESTARTING + " was not changed: " + e.getMessage());
         }
@@ -134,13 +131,11 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean 
     /// Names of machines that are nodes of the cluster; none if it does not answer.
     Set<String> members() throws InterruptedException {
         var names = new HashSet<String>();
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
+        try {
+            Apis apis = Apis.of(clusterContext);
             apis.manager().client().nodes().forEach(node -> names.add(node.hostname()));
         } catch (BeltException e) {
-            clusterContext
-                    .invocation()
-                    .out()
-                    .detail("the cluster does not answer: " + e.getMessage());
+            clusterContext.out().detail("the cluster does not answer: " + e.getMessage());
         }
         return names;
     }
@@ -156,10 +151,7 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean 
                 }
             }
         } catch (BeltException.Unreachable e) {
-            clusterContext
-                    .invocation()
-                    .out()
-                    .detail("the cluster does not answer: " + e.getMessage());
+            clusterContext.out().detail("the cluster does not answer: " + e.getMessage());
         }
         return ready;
     }

@@ -56,7 +56,7 @@ public record ResizePlan(List<Change> changes, List<Machine> same) {
                         .computeIfAbsent(machine.provider(), _ -> new ArrayList<>())
                         .add(machine));
         for (String name : byProvider.keySet()) { // check all before the first request
-            ProviderType type = Providers.require(name, clusterContext.invocation().environment());
+            ProviderType type = Providers.require(name, clusterContext.environment());
             if (!type.can(Capability.RESIZE)) {
                 throw Capability.RESIZE.missing(type).withRemedy("belt create SIZE NAME");
             }

@@ -20,9 +20,7 @@ public record UpgradeRun(ClusterContext clusterContext, Progress progress, Strin
             if (plan.inPlace().steps().isEmpty()) {
                 return;
             }
-            try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-                nodes = apis.manager().client().nodes(); // another manager leads now
-            }
+            nodes = Apis.of(clusterContext).manager().client().nodes(); // another manager leads now
         }
         List<Outcome<Machine>> outcomes =
                 new NodeUpgrade(

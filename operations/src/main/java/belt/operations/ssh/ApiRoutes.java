@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.Link;
 import belt.client.Route;
 import belt.core.BeltException;
+import belt.core.Deadline;
 import belt.operations.cluster.Nodes;
 import belt.operations.cluster.TranslatedServers;
 import belt.operations.invocation.Invocation;
@@ -14,6 +15,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -26,9 +28,13 @@ public final class ApiRoutes implements AutoCloseable {
     private static final int SSH_PORT = 22;
     private static final int KNOCK_MILLIS = 1000;
 
+    /// A server that let nobody in may be rebooting.
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
+
     private final Invocation invocation;
     private final ClusterState cluster;
     private final Map<String, Optional<PortTunnel>> byMachine = new ConcurrentHashMap<>();
+    private final Map<String, Deadline> failed = new ConcurrentHashMap<>();
     private final Queue<PortTunnel> opened = new ConcurrentLinkedQueue<>();
     private final Map<String, NodeSocket> sockets = new ConcurrentHashMap<>();
 
@@ -48,7 +54,9 @@ public final class ApiRoutes implements AutoCloseable {
         }
         Optional<PortTunnel> tunnel = byMachine.getOrDefault(machine.name(), Optional.empty());
         boolean lost = tunnel.isPresent() && !tunnel.get().session().isConnected();
-        if (lost || !byMachine.containsKey(machine.name())) {
+        Deadline retry = failed.get(machine.name());
+        if (lost || !byMachine.containsKey(machine.name()) || (retry != null && retry.passed())) {
+            failed.remove(machine.name());
             tunnel = answersDirectly(machine) ? Optional.empty() : open(machine);
             tunnel.ifPresent(opened::add);
             byMachine.put(machine.name(), tunnel);
@@ -80,6 +88,7 @@ public final class ApiRoutes implements AutoCloseable {
                             PortTunnel.HOST,
                             ClusterClient.PORT));
         } catch (BeltException e) {
+            failed.put(machine.name(), Deadline.in(RETRY_INTERVAL));
             invocation.out().detail(machine.name() + ": no API through SSH: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

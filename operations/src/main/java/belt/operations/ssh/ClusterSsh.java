@@ -1,6 +1,7 @@
 package belt.operations.ssh;
 
 import belt.core.BeltException;
+import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.OperateProblem;
 import belt.operations.cluster.StoppedMachines;
 import belt.operations.invocation.Invocation;
@@ -37,6 +38,10 @@ public final class ClusterSsh {
 
     private final Invocation invocation;
     private final ClusterState cluster;
+
+    public ClusterSsh(ClusterContext context) {
+        this(context.invocation(), context.cluster());
+    }
 
     public ClusterSsh(Invocation invocation, ClusterState cluster) {
         this.invocation = invocation;

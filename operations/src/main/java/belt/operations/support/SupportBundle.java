@@ -64,8 +64,7 @@ public final class SupportBundle {
                         .map(each -> new Fanout.Job<>(each.name(), () -> node(each)))
                         .toList();
 
-        for (Outcome<Machine> outcome :
-                new Fanout(clusterContext.invocation().limits().parallel()).run(jobs)) {
+        for (Outcome<Machine> outcome : new Fanout(clusterContext.limits().parallel()).run(jobs)) {
             if (outcome instanceof Outcome.Failed<Machine>(var node, var problem)) {
                 add("nodes/" + node + "/silent.txt", problem.getMessage() + "\n");
             }

@@ -81,7 +81,7 @@ public record Tuning(ClusterContext clusterContext, SysctlProfile profile) {
                         .map(machine ->
                                 new Fanout.Job<>(machine.name(), () -> one(client, machine, work)))
                         .toList();
-        int parallel = clusterContext.invocation().limits().parallel();
+        int parallel = clusterContext.limits().parallel();
         return new Fanout(parallel)
                 .run(
                         jobs,
@@ -112,16 +112,16 @@ public record Tuning(ClusterContext clusterContext, SysctlProfile profile) {
     }
 
     private HostFacts facts(SshSession session) throws InterruptedException {
-        var clock = clusterContext.invocation().environment().clock();
+        var clock = clusterContext.environment().clock();
         return new FactsReader(clock).read(session, KernelTuning.request());
     }
 
     private void carryOut(SshSession session, Plan plan) throws InterruptedException {
         new StepRunner(BundleCarrier.upload())
-                .run(session, plan, _ -> {}, clusterContext.invocation().interrupts());
+                .run(session, plan, _ -> {}, clusterContext.interrupts());
     }
 
     private ClusterSsh ssh() {
-        return new ClusterSsh(clusterContext.invocation(), clusterContext.cluster());
+        return new ClusterSsh(clusterContext);
     }
 }

@@ -105,7 +105,6 @@ public final class CpuCheck {
             cpus = size.memoryBytes() == 0 ? 0 : size.cpus(); // unknown for own servers
         } catch (BeltException.MissingCredentials | BeltException.Unreachable e) {
             clusterContext
-                    .invocation()
                     .out()
                     .detail(String.valueOf(e.getMessage())); // creating them will report it
         }

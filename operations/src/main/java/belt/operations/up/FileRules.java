@@ -96,7 +96,7 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
             if (!kept.isSet(provider, Purpose.PUBLISHED, wanted)) {
                 RuleChange change = kept.set(provider, Purpose.PUBLISHED, wanted);
                 if (!change.isEmpty()) {
-                    clusterContext.invocation().out().say(change.planned().line());
+                    clusterContext.out().say(change.planned().line());
                 }
             }
         }
@@ -167,7 +167,6 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
         boolean reserved = port.covers(Protocol.TCP, SSH) || ClusterRules.isBelts(port);
         if (reserved) {
             clusterContext
-                    .invocation()
                     .out()
                     .warnOnce(
                             "port "

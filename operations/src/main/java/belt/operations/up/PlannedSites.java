@@ -26,10 +26,7 @@ final class PlannedSites {
                         clusterContext.open(group.provider(), group.options())) {
                     sites.addAll(provider.sites(request));
                 } catch (BeltException e) {
-                    clusterContext
-                            .invocation()
-                            .out()
-                            .detail(group.provider() + ": " + e.getMessage());
+                    clusterContext.out().detail(group.provider() + ": " + e.getMessage());
                 }
             }
         }

@@ -105,7 +105,7 @@ public final class PublishedPorts {
         if (own.isEmpty()) {
             return new Result(direct.await(TIMEOUT), false);
         }
-        var ssh = new ClusterSsh(clusterContext.invocation(), clusterContext.cluster());
+        var ssh = new ClusterSsh(clusterContext);
         try (PortTunnel tunnel = PortTunnel.open(ssh, machine, own.get(), port)) {
             PortProbe.Answer there = new PortProbe(PortTunnel.HOST, tunnel.port()).await(TIMEOUT);
             PortProbe.Answer here = direct.await(Duration.ZERO);

@@ -72,10 +72,7 @@ public final class StateReader {
         var runs = new HashSet<String>();
         var ids = new HashSet<String>();
         for (Journal.Entry entry :
-                clusterContext
-                        .cluster()
-                        .journal(clusterContext.invocation().environment().clock())
-                        .entries()) {
+                clusterContext.cluster().journal(clusterContext.environment().clock()).entries()) {
             if (entry.event().equals(Journal.BEGIN)
                     && "up".equals(entry.details().get("command"))) {
                 runs.add(entry.operation());

@@ -133,7 +133,7 @@ public final class UpRunner {
     }
 
     private void run(UpStep step) throws InterruptedException {
-        clusterContext.invocation().interrupts().check();
+        clusterContext.interrupts().check();
         switch (step) {
             case UpStep.MakeMachines(var group, var names) -> make(group, names);
             case UpStep.StartMachines(var names) -> {
@@ -205,12 +205,12 @@ public final class UpRunner {
                 var plan =
                         new MachineOperations(clusterContext, progress)
                                 .plan(group.provider(), spec(group, names));
-                NodeBundles.of(clusterContext.invocation().environment()).requireFit(plan);
+                NodeBundles.of(clusterContext.environment()).requireFit(plan);
                 sum = sum.plus(Cost.of(plan));
                 notes.addAll(plan.notes());
             }
         }
-        notes.forEach(clusterContext.invocation().out()::say);
+        notes.forEach(clusterContext.out()::say);
         return sum;
     }
 

@@ -7,6 +7,7 @@ import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.StopRequest;
 import belt.operations.compose.SilentEnvironment;
+import belt.operations.invocation.Connections;
 import belt.operations.invocation.Invocation;
 import belt.operations.invocation.Limits;
 import belt.operations.invocation.Prompt;
@@ -46,7 +47,8 @@ class ApiWaitsTest implements Reporter {
                 new Limits(1, timeout, 1, 0, null),
                 new Invocation.Selection(Optional.empty(), List.of()),
                 false,
-                List.of());
+                List.of(),
+                new Connections());
     }
 
     @Test

@@ -4,6 +4,7 @@ import belt.core.StopRequest;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.compose.SilentEnvironment;
+import belt.operations.invocation.Connections;
 import belt.operations.invocation.Invocation;
 import belt.operations.invocation.Limits;
 import belt.operations.invocation.Prompt;
@@ -65,7 +66,8 @@ public final class FirewallWorld implements AutoCloseable, Reporter {
                         new Limits(4, Duration.ofMinutes(1), 1000, 0, null),
                         new Invocation.Selection(Optional.empty(), List.of()),
                         false,
-                        List.of("test"));
+                        List.of("test"),
+                        new Connections());
         context = ClusterContext.begin(invocation, "demo", AWS, Map.of());
     }
 

@@ -66,8 +66,8 @@ final class BenchRun implements Command {
                                                 + "?");
                     }
                     BenchResult result;
+                    Apis apis = call.apis();
                     try (var _ = call.interrupts().during(call.again());
-                            Apis apis = Apis.of(call.invocation(), call.cluster());
                             Progress progress = call.progress("bench")) {
                         result = new ClusterBench(clusterContext, apis, progress).run(kill);
                     }

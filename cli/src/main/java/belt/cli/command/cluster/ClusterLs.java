@@ -61,7 +61,8 @@ final class ClusterLs implements Command {
         if (machines == 0) {
             return known;
         }
-        try (Apis apis = Apis.watching(call.invocation(), cluster)) {
+        try {
+            Apis apis = Apis.watching(call.invocation(), cluster);
             List<NodeSummary> nodes = apis.manager().client().nodes();
             return new Row(
                     known.name(),

@@ -47,8 +47,8 @@ final class Dashboard implements Command {
     public int run(Call call) throws InterruptedException {
         if (call.find(web).isPresent()) {
             int port = WebDashboard.port(call.find(web).get());
+            Apis apis = Apis.watching(call.invocation().silent(), call.cluster());
             try (BoardFeed feed = BoardFeed.start(call.invocation());
-                    Apis apis = Apis.watching(call.invocation().silent(), call.cluster());
                     WebDashboard server =
                             WebDashboard.start(
                                     feed::newerThan,

@@ -64,20 +64,17 @@ final class Events implements Command {
     public int run(Call call) throws InterruptedException {
         Instant now = call.io().clock().instant();
         var span = new EventStream.Span(time(call, since, now), time(call, until, now));
-        try (Apis apis = Apis.watching(call.invocation(), call.cluster())) {
-            var feed = new EventFeed(apis);
-            Consumer<Event> print = printer(call).andThen(_ -> call.io().out().flush());
-            while (!feed.follow(filters(call.get(filter)), span, print)) {
-                span = new EventStream.Span(null, span.until());
-                if (Thread.interrupted()) {
-                    throw new InterruptedException();
-                }
-                call.out()
-                        .warn(
-                                feed.manager()
-                                        + " was lost: events of the last seconds may be missing");
-                feed = reconnected(apis, span);
+        Apis apis = Apis.watching(call.invocation(), call.cluster());
+        var feed = new EventFeed(apis);
+        Consumer<Event> print = printer(call).andThen(_ -> call.io().out().flush());
+        while (!feed.follow(filters(call.get(filter)), span, print)) {
+            span = new EventStream.Span(null, span.until());
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
             }
+            call.out()
+                    .warn(feed.manager() + " was lost: events of the last seconds may be missing");
+            feed = reconnected(apis, span);
         }
         return Exit.DONE;
     }

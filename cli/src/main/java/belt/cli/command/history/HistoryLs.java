@@ -10,7 +10,6 @@ import belt.client.HistoryEntry;
 import belt.client.JsonObject;
 import belt.core.Durations;
 import belt.core.Words;
-import belt.operations.api.Apis;
 import belt.operations.api.SpecDiff;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,15 +44,13 @@ final class HistoryLs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            List<HistoryEntry> all = apis.manager().client().history();
-            int first = Math.max(0, all.size() - Math.max(0, call.get(count)));
-            call.out().list(view(call.io().clock().instant()), all.subList(first, all.size()));
-            if (all.isEmpty() && call.io().terminals().out()) {
-                call.out().say("nothing was changed yet");
-            }
-            return Exit.DONE;
+        List<HistoryEntry> all = call.apis().manager().client().history();
+        int first = Math.max(0, all.size() - Math.max(0, call.get(count)));
+        call.out().list(view(call.io().clock().instant()), all.subList(first, all.size()));
+        if (all.isEmpty() && call.io().terminals().out()) {
+            call.out().say("nothing was changed yet");
         }
+        return Exit.DONE;
     }
 
     private static View<HistoryEntry> view(Instant now) {

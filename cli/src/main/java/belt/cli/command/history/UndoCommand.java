@@ -35,27 +35,26 @@ final class UndoCommand implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         long number = call.arguments().isEmpty() ? 0 : number(call.argument(0));
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient client = apis.manager().client();
-            Undo undo = Undo.of(client.history(), number);
-            PlannedChange plan = undo.plan(client);
-            new UndoGuard(call.invocation(), apis, undo.entry()).check(number != 0);
-            return Execution.of(call, plan)
-                    .binding(undo.entry().number())
-                    .showing(call.out()::applied)
-                    .guarded(() -> confirmRisks(call, client, undo.entry()))
-                    .asking(
-                            "Undo change %d, '%s' by %s?"
-                                    .formatted(
-                                            undo.entry().number(),
-                                            undo.entry().command(),
-                                            undo.entry().author()))
-                    .run(() -> {
-                        undo.run(apis.changes(client));
-                        call.out().say("change " + undo.entry().number() + " is undone");
-                        call.out().next("belt history");
-                    });
-        }
+        Apis apis = call.apis();
+        ClusterClient client = apis.manager().client();
+        Undo undo = Undo.of(client.history(), number);
+        PlannedChange plan = undo.plan(client);
+        new UndoGuard(call.invocation(), apis, undo.entry()).check(number != 0);
+        return Execution.of(call, plan)
+                .binding(undo.entry().number())
+                .showing(call.out()::applied)
+                .guarded(() -> confirmRisks(call, client, undo.entry()))
+                .asking(
+                        "Undo change %d, '%s' by %s?"
+                                .formatted(
+                                        undo.entry().number(),
+                                        undo.entry().command(),
+                                        undo.entry().author()))
+                .run(() -> {
+                    undo.run(apis.changes(client));
+                    call.out().say("change " + undo.entry().number() + " is undone");
+                    call.out().next("belt history");
+                });
     }
 
     /// The former spec of a node may drain or demote it.

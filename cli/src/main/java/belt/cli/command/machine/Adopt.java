@@ -138,7 +138,7 @@ final class Adopt implements Command {
             clusterContext.cluster().inventory().put(fresh.values());
             call.out()
                     .list(MachineTable.view(clusterContext.cluster()), List.copyOf(fresh.values()));
-            new ClusterSsh(call.invocation(), clusterContext.cluster()).pin(fresh.values());
+            new ClusterSsh(clusterContext).pin(fresh.values());
             sayWhatLacks(call, clusterContext.cluster());
             return true;
         }

@@ -185,8 +185,7 @@ final class Firewall implements Command {
                 .forEach(machine -> names.add(machine.provider()));
         List<ProviderType> types =
                 names.stream()
-                        .map(name ->
-                                Providers.require(name, clusterContext.invocation().environment()))
+                        .map(name -> Providers.require(name, clusterContext.environment()))
                         .filter(type -> type.can(Capability.FIREWALL))
                         .toList();
         if (types.isEmpty()) {
@@ -228,7 +227,8 @@ final class Firewall implements Command {
         if (none || clusterContext.cluster().inventory().machines().isEmpty()) {
             return Optional.empty();
         }
-        try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
+        try {
+            Apis apis = Apis.of(clusterContext);
             return Optional.of(apis.manager().client().nodes());
         } catch (BeltException e) {
             call.out()

@@ -32,8 +32,7 @@ record OpenCreations(List<Creation> creations, List<Journal.Broken> broken, Path
     private record Row(String operation, String command, String names, String state, Tint tint) {}
 
     static OpenCreations of(ClusterContext clusterContext) {
-        Journal journal =
-                clusterContext.cluster().journal(clusterContext.invocation().environment().clock());
+        Journal journal = clusterContext.cluster().journal(clusterContext.environment().clock());
         var creations = new CreationOperations(clusterContext, Progress.NONE);
         return new OpenCreations(creations.open(), journal.read().broken(), journal.file());
     }

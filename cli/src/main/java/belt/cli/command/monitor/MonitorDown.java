@@ -21,15 +21,14 @@ final class MonitorDown implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
-            var monitor = new MonitorStack(clusterContext, apis.manager().client());
-            new MonitorChange(
-                            monitor.removal(),
-                            monitor.pushWithout(),
-                            new MonitorRules(clusterContext).removal())
-                    .run(call, apis, () -> {});
-            call.out().result(Result.of("monitor", call.cluster().name(), "removed"));
-            return Exit.DONE;
-        }
+        Apis apis = Apis.of(clusterContext);
+        var monitor = new MonitorStack(clusterContext, apis.manager().client());
+        new MonitorChange(
+                        monitor.removal(),
+                        monitor.pushWithout(),
+                        new MonitorRules(clusterContext).removal())
+                .run(call, apis, () -> {});
+        call.out().result(Result.of("monitor", call.cluster().name(), "removed"));
+        return Exit.DONE;
     }
 }

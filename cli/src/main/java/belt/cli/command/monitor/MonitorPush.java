@@ -40,26 +40,24 @@ final class MonitorPush implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient client = apis.manager().client();
-            String now = client.cluster().text("Spec", "Labels", MonitorStack.PUSH_LABEL);
-            if (call.arguments().isEmpty()) {
-                call.out().answer(result(call, now), shown(now));
-                return Exit.DONE;
-            }
-            String word = call.argument(0);
-            String url = word.equals(OFF) ? "" : checked(word);
-            return Execution.of(
-                            call, planned(call, url.equals(now) ? Action.KEEP : Action.UPDATE, url))
-                    .run(() -> {
-                        if (url.equals(now)) {
-                            call.out().say("nothing to do");
-                        } else {
-                            apis.changes(client).setClusterLabel(MonitorStack.PUSH_LABEL, url);
-                        }
-                        call.out().answer(result(call, url));
-                    });
+        Apis apis = call.apis();
+        ClusterClient client = apis.manager().client();
+        String now = client.cluster().text("Spec", "Labels", MonitorStack.PUSH_LABEL);
+        if (call.arguments().isEmpty()) {
+            call.out().answer(result(call, now), shown(now));
+            return Exit.DONE;
         }
+        String word = call.argument(0);
+        String url = word.equals(OFF) ? "" : checked(word);
+        return Execution.of(call, planned(call, url.equals(now) ? Action.KEEP : Action.UPDATE, url))
+                .run(() -> {
+                    if (url.equals(now)) {
+                        call.out().say("nothing to do");
+                    } else {
+                        apis.changes(client).setClusterLabel(MonitorStack.PUSH_LABEL, url);
+                    }
+                    call.out().answer(result(call, url));
+                });
     }
 
     static PlannedChange planned(Call call, Action action, String url) {

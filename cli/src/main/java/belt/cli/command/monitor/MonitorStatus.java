@@ -26,13 +26,13 @@ final class MonitorStatus implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
-            var services = new MonitorStack(clusterContext, apis.manager().client()).services();
-            call.out().list(view(), services);
-            var missing = services.stream().filter(each -> each.missing() > 0).findFirst();
-            missing.ifPresent(each -> call.out().next("belt why " + each.name()));
-            return missing.isEmpty() ? Exit.DONE : Exit.FAILED;
-        }
+        var services =
+                new MonitorStack(clusterContext, Apis.of(clusterContext).manager().client())
+                        .services();
+        call.out().list(view(), services);
+        var missing = services.stream().filter(each -> each.missing() > 0).findFirst();
+        missing.ifPresent(each -> call.out().next("belt why " + each.name()));
+        return missing.isEmpty() ? Exit.DONE : Exit.FAILED;
     }
 
     private static String state(ServiceSummary service) {

@@ -50,47 +50,46 @@ final class MonitorUp implements Command {
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         Machine node = NodeSelection.one(call.invocation(), call.argument(0));
-        try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
-            var monitor = new MonitorStack(clusterContext, apis.manager().client());
-            var database =
-                    call.has(influxDb)
-                            ? MonitorStack.Database.INFLUXDB
-                            : MonitorStack.Database.PROMETHEUS;
-            StackSpec wanted = monitor.spec(database, node.name(), call.get(port));
-            StackPlan plan = monitor.plan(wanted);
-            if (database == MonitorStack.Database.PROMETHEUS) {
-                warnOfUnreadable(call, clusterContext.cluster());
-            }
-            return new MonitorChange(
-                            plan,
-                            monitor.pushWith(database),
-                            new MonitorRules(clusterContext).plan(database, node, call.get(port)))
-                    .run(
-                            call,
-                            apis,
-                            () -> {
-                                if (!call.has(detach)) {
-                                    new ConvergenceDisplay(call, apis)
-                                            .await(
-                                                    List.copyOf(wanted.services().keySet()),
-                                                    !plan.changes());
-                                }
-                                String url = "http://" + Apis.address(node) + ":" + call.get(port);
-                                String password =
-                                        clusterContext
-                                                .cluster()
-                                                .folder()
-                                                .resolve(MonitorStack.PASSWORD)
-                                                .toString();
-                                call.out()
-                                        .answer(
-                                                Result.of("monitor", node.name())
-                                                        .with("url", url)
-                                                        .with("user", "admin")
-                                                        .with("passwordFile", password),
-                                                url + "  user admin, password in " + password);
-                            });
+        Apis apis = Apis.of(clusterContext);
+        var monitor = new MonitorStack(clusterContext, apis.manager().client());
+        var database =
+                call.has(influxDb)
+                        ? MonitorStack.Database.INFLUXDB
+                        : MonitorStack.Database.PROMETHEUS;
+        StackSpec wanted = monitor.spec(database, node.name(), call.get(port));
+        StackPlan plan = monitor.plan(wanted);
+        if (database == MonitorStack.Database.PROMETHEUS) {
+            warnOfUnreadable(call, clusterContext.cluster());
         }
+        return new MonitorChange(
+                        plan,
+                        monitor.pushWith(database),
+                        new MonitorRules(clusterContext).plan(database, node, call.get(port)))
+                .run(
+                        call,
+                        apis,
+                        () -> {
+                            if (!call.has(detach)) {
+                                new ConvergenceDisplay(call, apis)
+                                        .await(
+                                                List.copyOf(wanted.services().keySet()),
+                                                !plan.changes());
+                            }
+                            String url = "http://" + Apis.address(node) + ":" + call.get(port);
+                            String password =
+                                    clusterContext
+                                            .cluster()
+                                            .folder()
+                                            .resolve(MonitorStack.PASSWORD)
+                                            .toString();
+                            call.out()
+                                    .answer(
+                                            Result.of("monitor", node.name())
+                                                    .with("url", url)
+                                                    .with("user", "admin")
+                                                    .with("passwordFile", password),
+                                            url + "  user admin, password in " + password);
+                        });
     }
 
     /// Prometheus reads each node's API by TLS.

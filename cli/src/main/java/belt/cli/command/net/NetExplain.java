@@ -55,15 +55,17 @@ final class NetExplain implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        try (Apis apis = Apis.watching(call.invocation(), clusterContext.cluster())) {
-            Way way = way(call, clusterContext, apis);
-            if (call.out().structured()) {
-                call.out().one(view(), way);
-            } else {
-                print(call, way);
-            }
-            return way.broken().isPresent() ? Exit.FAILED : Exit.DONE;
+        Way way =
+                way(
+                        call,
+                        clusterContext,
+                        Apis.watching(call.invocation(), clusterContext.cluster()));
+        if (call.out().structured()) {
+            call.out().one(view(), way);
+        } else {
+            print(call, way);
         }
+        return way.broken().isPresent() ? Exit.FAILED : Exit.DONE;
     }
 
     private Way way(Call call, ClusterContext clusterContext, Apis apis)

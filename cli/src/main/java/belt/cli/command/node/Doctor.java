@@ -46,30 +46,29 @@ final class Doctor implements Command {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         List<Machine> machines = NodeSelection.orAllNodes(call.invocation(), call.arguments());
         new CertificateInspector(clusterContext).warnings(machines).forEach(call.out()::warn);
-        try (Apis apis = Apis.watching(call.invocation(), clusterContext.cluster())) {
-            var examination = new Examination(clusterContext, apis);
-            Diagnosis diagnosis = examination.runInTurn(machines);
-            if (!call.has(fix)) {
-                return report(call, diagnosis);
-            }
-            Map<String, String> repairs = repairs(diagnosis);
-            return Execution.of(
-                            call,
-                            diagnosis.nodes(),
-                            node ->
-                                    repairs.containsKey(node)
-                                            ? PlannedChange.update(
-                                                    "node", node, "repair: " + repairs.get(node))
-                                            : PlannedChange.keep("node", node, "nothing to repair"))
-                    .exit(() -> {
-                        if (repairs.isEmpty()) {
-                            call.out().say("nothing to repair");
-                            return report(call, diagnosis);
-                        }
-                        repair(call, apis, machines, repairs);
-                        return report(call, examination.runInTurn(machines));
-                    });
+        Apis apis = Apis.watching(call.invocation(), clusterContext.cluster());
+        var examination = new Examination(clusterContext, apis);
+        Diagnosis diagnosis = examination.runInTurn(machines);
+        if (!call.has(fix)) {
+            return report(call, diagnosis);
         }
+        Map<String, String> repairs = repairs(diagnosis);
+        return Execution.of(
+                        call,
+                        diagnosis.nodes(),
+                        node ->
+                                repairs.containsKey(node)
+                                        ? PlannedChange.update(
+                                                "node", node, "repair: " + repairs.get(node))
+                                        : PlannedChange.keep("node", node, "nothing to repair"))
+                .exit(() -> {
+                    if (repairs.isEmpty()) {
+                        call.out().say("nothing to repair");
+                        return report(call, diagnosis);
+                    }
+                    repair(call, apis, machines, repairs);
+                    return report(call, examination.runInTurn(machines));
+                });
     }
 
     /// What nodes can restore by themselves, by their names.

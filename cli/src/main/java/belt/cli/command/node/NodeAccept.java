@@ -71,40 +71,39 @@ final class NodeAccept implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient client = apis.manager().client();
-            List<Candidate> candidates = candidates(call, client);
-            if (candidates.isEmpty()) {
-                call.out().expectResults();
-                return Exit.DONE;
-            }
-            if (call.access().writes() || !call.out().structured()) {
-                call.out().list(view(), candidates);
-            }
-            requireKnown(candidates);
-            List<String> names = candidates.stream().map(each -> each.node().name()).toList();
-            return Execution.of(call, names, name -> PlannedChange.create("manager", name, ""))
-                    .asking(
-                            "Let "
-                                    + String.join(", ", names)
-                                    + " in as "
-                                    + (names.size() == 1 ? "a manager" : "managers")
-                                    + " of "
-                                    + call.cluster().name()
-                                    + "?")
-                    .run(() -> {
-                        try (Progress progress = call.progress("accept")) {
-                            prepare(clusterContext, client, progress, candidates);
-                            progress.expect(candidates.size());
-                            for (Candidate each : candidates) {
-                                call.interrupts().check();
-                                apis.changes(client).accept(each.node().id());
-                                await(call, client, each.node());
-                                progress.done(each.node().name(), "is a manager");
-                            }
-                        }
-                    });
+        Apis apis = call.apis();
+        ClusterClient client = apis.manager().client();
+        List<Candidate> candidates = candidates(call, client);
+        if (candidates.isEmpty()) {
+            call.out().expectResults();
+            return Exit.DONE;
         }
+        if (call.access().writes() || !call.out().structured()) {
+            call.out().list(view(), candidates);
+        }
+        requireKnown(candidates);
+        List<String> names = candidates.stream().map(each -> each.node().name()).toList();
+        return Execution.of(call, names, name -> PlannedChange.create("manager", name, ""))
+                .asking(
+                        "Let "
+                                + String.join(", ", names)
+                                + " in as "
+                                + (names.size() == 1 ? "a manager" : "managers")
+                                + " of "
+                                + call.cluster().name()
+                                + "?")
+                .run(() -> {
+                    try (Progress progress = call.progress("accept")) {
+                        prepare(clusterContext, client, progress, candidates);
+                        progress.expect(candidates.size());
+                        for (Candidate each : candidates) {
+                            call.interrupts().check();
+                            apis.changes(client).accept(each.node().id());
+                            await(call, client, each.node());
+                            progress.done(each.node().name(), "is a manager");
+                        }
+                    }
+                });
     }
 
     private static List<Candidate> candidates(Call call, ClusterClient client) {
@@ -178,7 +177,7 @@ final class NodeAccept implements Command {
                 candidates.stream().flatMap(each -> each.machine().stream()).toList();
         progress.expect(machines.size());
         new ManagerRules(clusterContext).add(machines, client);
-        new ClusterSsh(clusterContext.invocation(), clusterContext.cluster()).pin(machines);
+        new ClusterSsh(clusterContext).pin(machines);
         OutcomeSummary.require(
                 new NodeProvisioning(clusterContext, progress).provision(machines),
                 "could not be made ready");

@@ -38,38 +38,35 @@ final class NodeDrain implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            List<NodeSummary> nodes = NodeNames.require(call, apis.manager(), call.arguments());
-            var guard =
-                    new RelocationGuard(
-                            call, Forecast.of(apis.manager().client()).drain(nodes).result());
-            return Execution.of(call, nodes, NodeDrain::planned)
-                    .guarded(guard::confirmMove)
-                    .run(() -> {
-                        List<String> names = nodes.stream().map(NodeSummary::hostname).toList();
-                        call.out()
-                                .say(
-                                        "waiting until the tasks of "
-                                                + NameRanges.of(names)
-                                                + " run elsewhere");
-                        try (var _ = call.interrupts().during(call.again())) {
-                            new OperationRecorder(
-                                            clusterContext,
-                                            call.again(),
-                                            call.interrupts()::cancelled)
-                                    .run(
-                                            Progress.NONE,
-                                            _ -> new Evacuation(clusterContext, apis).drain(nodes));
-                        } catch (BeltException.Refused e) {
-                            throw e.withDetail(
-                                    "the nodes have their availability back; tasks that have moved stay where they are. To drain all the same:"
-                                            + " belt node update --availability drain "
-                                            + String.join(" ", names));
-                        }
-                        names.forEach(name ->
-                                call.out().result(Result.of("node", name, "drained"), name));
-                    });
-        }
+        Apis apis = call.apis();
+        List<NodeSummary> nodes = NodeNames.require(call, apis.manager(), call.arguments());
+        var guard =
+                new RelocationGuard(
+                        call, Forecast.of(apis.manager().client()).drain(nodes).result());
+        return Execution.of(call, nodes, NodeDrain::planned)
+                .guarded(guard::confirmMove)
+                .run(() -> {
+                    List<String> names = nodes.stream().map(NodeSummary::hostname).toList();
+                    call.out()
+                            .say(
+                                    "waiting until the tasks of "
+                                            + NameRanges.of(names)
+                                            + " run elsewhere");
+                    try (var _ = call.interrupts().during(call.again())) {
+                        new OperationRecorder(
+                                        clusterContext, call.again(), call.interrupts()::cancelled)
+                                .run(
+                                        Progress.NONE,
+                                        _ -> new Evacuation(clusterContext, apis).drain(nodes));
+                    } catch (BeltException.Refused e) {
+                        throw e.withDetail(
+                                "the nodes have their availability back; tasks that have moved stay where they are. To drain all the same:"
+                                        + " belt node update --availability drain "
+                                        + String.join(" ", names));
+                    }
+                    names.forEach(
+                            name -> call.out().result(Result.of("node", name, "drained"), name));
+                });
     }
 
     private static PlannedChange planned(NodeSummary node) {

@@ -8,7 +8,6 @@ import belt.cli.command.service.Inspection;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.Words;
-import belt.operations.api.Apis;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,15 +27,13 @@ final class NodeInspect implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            List<NodeSummary> nodes = NodeNames.require(call, apis.manager(), call.arguments());
-            inspection.print(
-                    call,
-                    "node",
-                    nodes.stream().map(NodeSummary::document).toList(),
-                    NodeInspect::pretty);
-            return Exit.DONE;
-        }
+        List<NodeSummary> nodes = NodeNames.require(call, call.apis().manager(), call.arguments());
+        inspection.print(
+                call,
+                "node",
+                nodes.stream().map(NodeSummary::document).toList(),
+                NodeInspect::pretty);
+        return Exit.DONE;
     }
 
     private static List<String> pretty(JsonObject node) {

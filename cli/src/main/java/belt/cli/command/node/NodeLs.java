@@ -31,42 +31,40 @@ final class NodeLs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            Apis.Reached manager = apis.manager();
-            List<NodeSummary> nodes = manager.client().nodes();
-            boolean csv = call.get(Globals.OUTPUT).equals("csv"); // its ids have no mark
-            var view = NodeTable.view(csv ? "" : manager.client().node().id());
-            call.find(format)
-                    .ifPresentOrElse(
-                            text -> call.out().docker(view, nodes, text),
-                            () -> call.out().list(view, nodes));
-            nodes.stream()
-                    .filter(node -> !node.ready() && !node.waits() && !node.message().isEmpty())
-                    .limit(MAX_SHOWN)
-                    .forEach(node ->
-                            call.out()
-                                    .say(
-                                            node.hostname()
-                                                    + " is "
-                                                    + node.state()
-                                                    + ": "
-                                                    + node.message()));
-            InterruptedUpgrades.drained(nodes).forEach(call.out()::say);
-            List<String> halfway = ManagerUpgradePlan.interrupted(nodes);
-            if (!halfway.isEmpty()) {
-                call.out().say(halfUpgraded(halfway, ManagerUpgradePlan.resumeCommand(nodes)));
-            }
-            List<String> waiting =
-                    nodes.stream().filter(NodeSummary::waits).map(NodeSummary::hostname).toList();
-            if (!waiting.isEmpty()) {
-                call.out()
-                        .say(
-                                waiting.size()
-                                        + " waiting for approval: belt node accept "
-                                        + String.join(" ", waiting));
-            }
-            return Exit.DONE;
+        Apis.Reached manager = call.apis().manager();
+        List<NodeSummary> nodes = manager.client().nodes();
+        boolean csv = call.get(Globals.OUTPUT).equals("csv"); // its ids have no mark
+        var view = NodeTable.view(csv ? "" : manager.client().node().id());
+        call.find(format)
+                .ifPresentOrElse(
+                        text -> call.out().docker(view, nodes, text),
+                        () -> call.out().list(view, nodes));
+        nodes.stream()
+                .filter(node -> !node.ready() && !node.waits() && !node.message().isEmpty())
+                .limit(MAX_SHOWN)
+                .forEach(node ->
+                        call.out()
+                                .say(
+                                        node.hostname()
+                                                + " is "
+                                                + node.state()
+                                                + ": "
+                                                + node.message()));
+        InterruptedUpgrades.drained(nodes).forEach(call.out()::say);
+        List<String> halfway = ManagerUpgradePlan.interrupted(nodes);
+        if (!halfway.isEmpty()) {
+            call.out().say(halfUpgraded(halfway, ManagerUpgradePlan.resumeCommand(nodes)));
         }
+        List<String> waiting =
+                nodes.stream().filter(NodeSummary::waits).map(NodeSummary::hostname).toList();
+        if (!waiting.isEmpty()) {
+            call.out()
+                    .say(
+                            waiting.size()
+                                    + " waiting for approval: belt node accept "
+                                    + String.join(" ", waiting));
+        }
+        return Exit.DONE;
     }
 
     private static String halfUpgraded(List<String> managers, String command) {

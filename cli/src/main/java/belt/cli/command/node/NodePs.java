@@ -28,14 +28,12 @@ final class NodePs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            Apis.Reached manager = apis.manager();
-            var tasks = new ArrayList<TaskSummary>();
-            for (NodeSummary node : NodeNames.require(call, manager, call.arguments())) {
-                tasks.addAll(manager.client().tasks(Map.of("node", List.of(node.id()))));
-            }
-            new TaskTable(call, manager.client(), options.style(call)).print(tasks);
-            return Exit.DONE;
+        Apis.Reached manager = call.apis().manager();
+        var tasks = new ArrayList<TaskSummary>();
+        for (NodeSummary node : NodeNames.require(call, manager, call.arguments())) {
+            tasks.addAll(manager.client().tasks(Map.of("node", List.of(node.id()))));
         }
+        new TaskTable(call, manager.client(), options.style(call)).print(tasks);
+        return Exit.DONE;
     }
 }

@@ -39,16 +39,14 @@ final class NodeReplace implements Command {
         Machine next = NodeSelection.one(call.invocation(), call.argument(1));
         String name = call.argument(0);
         NodeSummary old;
-        try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
-            ClusterClient manager = apis.manager().client();
-            try {
-                old = NodeNames.require(manager, name);
-            } catch (BeltException.NotFound e) {
-                if (NodeReplacement.isOver(manager.nodes(), name, next)) {
-                    return finish(call, clusterContext, name, next);
-                }
-                throw e;
+        ClusterClient manager = Apis.of(clusterContext).manager().client();
+        try {
+            old = NodeNames.require(manager, name);
+        } catch (BeltException.NotFound e) {
+            if (NodeReplacement.isOver(manager.nodes(), name, next)) {
+                return finish(call, clusterContext, name, next);
             }
+            throw e;
         }
         if (old.hostname().equals(next.name())) {
             throw new BeltException.InvalidInput(

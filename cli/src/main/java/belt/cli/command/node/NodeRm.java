@@ -32,31 +32,28 @@ final class NodeRm implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            Apis.Reached manager = apis.manager();
-            List<NodeSummary> nodes = NodeNames.require(call, manager, call.arguments());
-            List<NodeSummary> removable =
-                    nodes.stream()
-                            .filter(node -> !node.manager() && (!node.ready() || call.has(force)))
-                            .toList();
-            var guard =
-                    new RelocationGuard(
-                            call, Forecast.of(manager.client()).remove(removable).result());
-            return Execution.of(
-                            call, nodes, node -> PlannedChange.remove("node", node.hostname(), ""))
-                    .binding(nodes.stream().map(NodeSummary::id).toList())
-                    .noting(() -> nodes.forEach(node -> refusal(call, node)))
-                    .guarded(guard::confirm)
-                    .run(() -> {
-                        for (NodeSummary node : nodes) {
-                            remove(call, apis.changes(manager.client()), node);
-                            call.out()
-                                    .result(
-                                            Result.of("node", node.hostname(), "removed"),
-                                            node.hostname());
-                        }
-                    });
-        }
+        Apis apis = call.apis();
+        Apis.Reached manager = apis.manager();
+        List<NodeSummary> nodes = NodeNames.require(call, manager, call.arguments());
+        List<NodeSummary> removable =
+                nodes.stream()
+                        .filter(node -> !node.manager() && (!node.ready() || call.has(force)))
+                        .toList();
+        var guard =
+                new RelocationGuard(call, Forecast.of(manager.client()).remove(removable).result());
+        return Execution.of(call, nodes, node -> PlannedChange.remove("node", node.hostname(), ""))
+                .binding(nodes.stream().map(NodeSummary::id).toList())
+                .noting(() -> nodes.forEach(node -> refusal(call, node)))
+                .guarded(guard::confirm)
+                .run(() -> {
+                    for (NodeSummary node : nodes) {
+                        remove(call, apis.changes(manager.client()), node);
+                        call.out()
+                                .result(
+                                        Result.of("node", node.hostname(), "removed"),
+                                        node.hostname());
+                    }
+                });
     }
 
     private void remove(Call call, ApiChanges changes, NodeSummary node) {

@@ -41,29 +41,28 @@ final class NodeRole implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            Apis.Reached manager = apis.manager();
-            List<NodeSummary> nodes = NodeNames.require(call, manager, call.arguments());
-            for (NodeSummary node : nodes) {
-                if (node.waits() && !node.role().equals(role())) {
-                    throw new BeltException.Conflict(
-                                    JoinProblem.WAITS, node.hostname() + " waits for approval")
-                            .withRemedy("belt node accept " + node.hostname());
-                }
+        Apis apis = call.apis();
+        Apis.Reached manager = apis.manager();
+        List<NodeSummary> nodes = NodeNames.require(call, manager, call.arguments());
+        for (NodeSummary node : nodes) {
+            if (node.waits() && !node.role().equals(role())) {
+                throw new BeltException.Conflict(
+                                JoinProblem.WAITS, node.hostname() + " waits for approval")
+                        .withRemedy("belt node accept " + node.hostname());
             }
-            if (!up) {
-                Quorum.check(call, manager.client(), nodes);
-            }
-            Forecast forecast = Forecast.of(manager.client());
-            nodes.forEach(node -> forecast.change(node, node.spec().put(role(), "Role")));
-            new RelocationGuard(call, forecast.result()).show();
-            return Execution.of(call, nodes, this::planned)
-                    .run(() -> {
-                        for (NodeSummary node : nodes) {
-                            change(call, apis, manager.client(), node);
-                        }
-                    });
         }
+        if (!up) {
+            Quorum.check(call, manager.client(), nodes);
+        }
+        Forecast forecast = Forecast.of(manager.client());
+        nodes.forEach(node -> forecast.change(node, node.spec().put(role(), "Role")));
+        new RelocationGuard(call, forecast.result()).show();
+        return Execution.of(call, nodes, this::planned)
+                .run(() -> {
+                    for (NodeSummary node : nodes) {
+                        change(call, apis, manager.client(), node);
+                    }
+                });
     }
 
     private String role() {

@@ -67,50 +67,44 @@ final class NodeUpdate implements Command {
                             CliProblem.BAD_ARGUMENTS, "nothing to change was given")
                     .withDetail("give --availability, --role, --label-add or --label-rm");
         }
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            Apis.Reached manager = apis.manager();
-            List<NodeSummary> nodes = NodeNames.require(call, manager, call.arguments());
-            if (call.find(role).filter(wanted -> wanted == Role.WORKER).isPresent()) {
-                Quorum.check(call, manager.client(), nodes);
-            }
-            Forecast forecast = Forecast.of(manager.client());
-            nodes.forEach(node -> forecast.change(node, changed(call, node.spec())));
-            new RelocationGuard(call, forecast.result()).show();
-            return Execution.of(
-                            call,
-                            nodes,
-                            node ->
-                                    PlannedChange.ofFields(
-                                            "node",
-                                            node.hostname(),
-                                            SpecDiff.lines(
-                                                    node.spec(), changed(call, node.spec()))))
-                    .run(() -> {
-                        for (NodeSummary node : nodes) {
-                            var rules =
-                                    new ManagerRules(
-                                            ClusterContext.of(call.invocation(), call.cluster()));
-                            if (call.find(role)
-                                    .filter(wanted -> wanted == Role.MANAGER)
-                                    .isPresent()) {
-                                rules.add(node.hostname(), manager.client());
-                            }
-                            apis.changes(manager.client())
-                                    .changeNode(node.id(), live -> changed(call, live));
-                            if (call.find(role)
-                                    .filter(wanted -> wanted == Role.WORKER)
-                                    .isPresent()) {
-                                rules.remove(
-                                        node.hostname(),
-                                        () -> Quorum.awaitDemotion(call, manager.client(), node));
-                            }
-                            call.out()
-                                    .result(
-                                            Result.of("node", node.hostname(), "updated"),
-                                            node.hostname());
-                        }
-                    });
+        Apis apis = call.apis();
+        Apis.Reached manager = apis.manager();
+        List<NodeSummary> nodes = NodeNames.require(call, manager, call.arguments());
+        if (call.find(role).filter(wanted -> wanted == Role.WORKER).isPresent()) {
+            Quorum.check(call, manager.client(), nodes);
         }
+        Forecast forecast = Forecast.of(manager.client());
+        nodes.forEach(node -> forecast.change(node, changed(call, node.spec())));
+        new RelocationGuard(call, forecast.result()).show();
+        return Execution.of(
+                        call,
+                        nodes,
+                        node ->
+                                PlannedChange.ofFields(
+                                        "node",
+                                        node.hostname(),
+                                        SpecDiff.lines(node.spec(), changed(call, node.spec()))))
+                .run(() -> {
+                    for (NodeSummary node : nodes) {
+                        var rules =
+                                new ManagerRules(
+                                        ClusterContext.of(call.invocation(), call.cluster()));
+                        if (call.find(role).filter(wanted -> wanted == Role.MANAGER).isPresent()) {
+                            rules.add(node.hostname(), manager.client());
+                        }
+                        apis.changes(manager.client())
+                                .changeNode(node.id(), live -> changed(call, live));
+                        if (call.find(role).filter(wanted -> wanted == Role.WORKER).isPresent()) {
+                            rules.remove(
+                                    node.hostname(),
+                                    () -> Quorum.awaitDemotion(call, manager.client(), node));
+                        }
+                        call.out()
+                                .result(
+                                        Result.of("node", node.hostname(), "updated"),
+                                        node.hostname());
+                    }
+                });
     }
 
     private JsonObject changed(Call call, JsonObject spec) {

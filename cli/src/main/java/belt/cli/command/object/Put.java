@@ -39,28 +39,27 @@ final class Put implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterObjects objects = read(call, call.argument(0));
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ObjectPlan plan = ObjectPlan.of(objects, apis.manager().client());
-            var guard = new RelocationGuard(call, plan.relocation(apis.manager().client()));
-            return Execution.of(call, plan.planned())
-                    .unlessUnchanged(call.out()::nothingToDo)
-                    .showing(call.out()::plan)
-                    .guarded(guard::confirm)
-                    .run(() -> {
-                        plan.run(call.invocation(), apis);
-                        if (!call.has(detach) && !objects.services().isEmpty()) {
-                            try (Progress progress = call.progress("put");
-                                    var scope = call.interrupts().watching("belt service ls")) {
-                                scope.interruptible(true);
-                                new Convergence(call.invocation(), apis)
-                                        .await(
-                                                List.copyOf(objects.services().keySet()),
-                                                progress,
-                                                false);
-                            }
+        Apis apis = call.apis();
+        ObjectPlan plan = ObjectPlan.of(objects, apis.manager().client());
+        var guard = new RelocationGuard(call, plan.relocation(apis.manager().client()));
+        return Execution.of(call, plan.planned())
+                .unlessUnchanged(call.out()::nothingToDo)
+                .showing(call.out()::plan)
+                .guarded(guard::confirm)
+                .run(() -> {
+                    plan.run(call.invocation(), apis);
+                    if (!call.has(detach) && !objects.services().isEmpty()) {
+                        try (Progress progress = call.progress("put");
+                                var scope = call.interrupts().watching("belt service ls")) {
+                            scope.interruptible(true);
+                            new Convergence(call.invocation(), apis)
+                                    .await(
+                                            List.copyOf(objects.services().keySet()),
+                                            progress,
+                                            false);
                         }
-                    });
-        }
+                    }
+                });
     }
 
     private static ClusterObjects read(Call call, String file) {

@@ -9,7 +9,6 @@ import belt.cli.output.Result;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.core.FileFailure;
-import belt.operations.api.Apis;
 import belt.operations.object.ChangeRecorder;
 import belt.operations.object.ClusterObjects;
 import belt.operations.object.ObjectProblem;
@@ -48,9 +47,7 @@ final class RecordCommand implements Command {
         String file = call.argument(0);
         int first = call.get(since);
         ClusterObjects objects;
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            objects = ChangeRecorder.record(apis.manager().client(), first);
-        }
+        objects = ChangeRecorder.record(call.apis().manager().client(), first);
         String name = "changes of " + call.cluster().name() + " since change " + first;
         return Execution.of(call, PlannedChange.create("file", file, ""))
                 .run(() -> {

@@ -53,17 +53,16 @@ record OpAttach(CommandRunner runner) implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterOperation operation;
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            var records = new OperationRecords(apis);
-            operation = records.require(call.argument(0), now(call));
-            if (operation.seen() == null) {
-                followManagers(call, apis, operation);
-                call.out().result(Result.of("operation", operation.id(), State.DONE.word()));
-                return Exit.DONE;
-            }
-            if (operation.state().active()) {
-                operation = follow(call, records, operation);
-            }
+        Apis apis = call.apis();
+        var records = new OperationRecords(apis);
+        operation = records.require(call.argument(0), now(call));
+        if (operation.seen() == null) {
+            followManagers(call, apis, operation);
+            call.out().result(Result.of("operation", operation.id(), State.DONE.word()));
+            return Exit.DONE;
+        }
+        if (operation.state().active()) {
+            operation = follow(call, records, operation);
         }
         if (operation.state() == State.FAILED) {
             throw new BeltException.OperationFailed(

@@ -32,22 +32,20 @@ final class OpCancel implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            var records = new OperationRecords(apis);
-            ClusterOperation operation =
-                    records.require(call.argument(0), call.io().clock().instant());
-            if (operation.id().equals("ca")) {
-                throw new BeltException.Refused(
-                                OperationProblem.NOT_CANCELLABLE,
-                                "a new CA cannot be cancelled: some nodes trust it already")
-                        .withRemedy("belt op attach ca");
-            }
-            return Execution.of(call, planned(operation))
-                    .run(() -> {
-                        cancel(call, apis, records, operation);
-                        call.out().result(Result.of("operation", operation.id(), "cancelled"));
-                    });
+        Apis apis = call.apis();
+        var records = new OperationRecords(apis);
+        ClusterOperation operation = records.require(call.argument(0), call.io().clock().instant());
+        if (operation.id().equals("ca")) {
+            throw new BeltException.Refused(
+                            OperationProblem.NOT_CANCELLABLE,
+                            "a new CA cannot be cancelled: some nodes trust it already")
+                    .withRemedy("belt op attach ca");
         }
+        return Execution.of(call, planned(operation))
+                .run(() -> {
+                    cancel(call, apis, records, operation);
+                    call.out().result(Result.of("operation", operation.id(), "cancelled"));
+                });
     }
 
     private static void cancel(

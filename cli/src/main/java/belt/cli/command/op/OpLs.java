@@ -6,7 +6,6 @@ import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.core.Durations;
-import belt.operations.api.Apis;
 import belt.operations.operation.ClusterOperation;
 import belt.operations.operation.OperationRecords;
 import java.time.Duration;
@@ -32,14 +31,12 @@ final class OpLs implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         Instant now = call.io().clock().instant();
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            List<ClusterOperation> all = new OperationRecords(apis).list(now);
-            call.out().list(view(now), all);
-            if (all.isEmpty() && call.io().terminals().out()) {
-                call.out().say("nothing is under way");
-            }
-            return Exit.DONE;
+        List<ClusterOperation> all = new OperationRecords(call.apis()).list(now);
+        call.out().list(view(now), all);
+        if (all.isEmpty() && call.io().terminals().out()) {
+            call.out().say("nothing is under way");
         }
+        return Exit.DONE;
     }
 
     private static View<ClusterOperation> view(Instant now) {

@@ -65,22 +65,20 @@ final class OperatorCreate implements Command {
                         PlannedChange.create(
                                 "operator", name, given + ", " + Words.count(valid, "day")))
                 .run(() -> {
-                    try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-                        var operators =
-                                new Operators(
-                                        call.cluster(),
-                                        apis,
-                                        apis.manager().client(),
-                                        call.io().clock());
-                        Operators.Made made =
-                                operators.create(new Operator(name, given), Duration.ofDays(valid));
-                        String folder = made.folder().toString();
-                        call.out()
-                                .result(
-                                        Result.of("operator", name, "created")
-                                                .with("folder", folder),
-                                        folder);
-                    }
+                    Apis apis = call.apis();
+                    var operators =
+                            new Operators(
+                                    call.cluster(),
+                                    apis,
+                                    apis.manager().client(),
+                                    call.io().clock());
+                    Operators.Made made =
+                            operators.create(new Operator(name, given), Duration.ofDays(valid));
+                    String folder = made.folder().toString();
+                    call.out()
+                            .result(
+                                    Result.of("operator", name, "created").with("folder", folder),
+                                    folder);
                     call.out().next("belt operator ls");
                 });
     }

@@ -7,7 +7,6 @@ import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.client.OperatorSummary;
-import belt.operations.api.Apis;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -28,10 +27,8 @@ final class OperatorLs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            Instant now = call.io().clock().instant();
-            call.out().list(view(now), apis.manager().client().operators());
-        }
+        Instant now = call.io().clock().instant();
+        call.out().list(view(now), call.apis().manager().client().operators());
         return Exit.DONE;
     }
 

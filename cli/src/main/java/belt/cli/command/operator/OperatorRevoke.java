@@ -48,13 +48,12 @@ final class OperatorRevoke implements Command {
             throw new BeltException.InvalidInput(
                     RequestProblem.BAD_VALUE, "give either an operator's name or --certificate");
         }
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            var operators =
-                    new Operators(call.cluster(), apis, apis.manager().client(), call.io().clock());
-            return file.isPresent()
-                    ? revokeFile(call, operators, file.get())
-                    : revoke(call, operators, call.argument(0));
-        }
+        Apis apis = call.apis();
+        var operators =
+                new Operators(call.cluster(), apis, apis.manager().client(), call.io().clock());
+        return file.isPresent()
+                ? revokeFile(call, operators, file.get())
+                : revoke(call, operators, call.argument(0));
     }
 
     private static int revoke(Call call, Operators operators, String name)

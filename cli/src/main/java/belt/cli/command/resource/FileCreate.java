@@ -65,12 +65,10 @@ final class FileCreate implements Command {
                                 kind.word(), name, Words.count(content.length, "byte")))
                 .binding(spec)
                 .run(() -> {
-                    try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-                        String id = apis.changes(apis.manager().client()).createFile(kind, spec);
-                        call.out()
-                                .result(Result.of(kind.word(), name, "created").with("id", id), id);
-                        return;
-                    }
+                    Apis apis = call.apis();
+                    String id = apis.changes(apis.manager().client()).createFile(kind, spec);
+                    call.out().result(Result.of(kind.word(), name, "created").with("id", id), id);
+                    return;
                 });
     }
 

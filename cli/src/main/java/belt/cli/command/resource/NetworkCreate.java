@@ -69,11 +69,10 @@ final class NetworkCreate implements Command {
         return Execution.of(call, new StackStep.CreateNetwork(name, body).planned())
                 .binding(body)
                 .run(() -> {
-                    try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-                        String id = apis.changes(apis.manager().client()).createNetwork(body);
-                        call.out().result(Result.of("network", name, "created").with("id", id), id);
-                        return;
-                    }
+                    Apis apis = call.apis();
+                    String id = apis.changes(apis.manager().client()).createNetwork(body);
+                    call.out().result(Result.of("network", name, "created").with("id", id), id);
+                    return;
                 });
     }
 }

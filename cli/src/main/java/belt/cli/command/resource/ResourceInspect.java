@@ -6,7 +6,6 @@ import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.command.service.Inspection;
 import belt.client.JsonObject;
-import belt.operations.api.Apis;
 import belt.operations.service.Resource;
 import belt.operations.service.ResourceKind;
 import java.nio.charset.StandardCharsets;
@@ -45,19 +44,17 @@ final class ResourceInspect implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            List<Resource> all = kind.list(apis.manager().client());
-            var named = new LinkedHashMap<JsonObject, Resource>();
-            call.arguments().stream()
-                    .map(word -> kind.require(all, word))
-                    .forEach(each -> named.put(each.document(), each));
-            inspection.print(
-                    call,
-                    kind.word(),
-                    List.copyOf(named.keySet()),
-                    document -> pretty(Objects.requireNonNull(named.get(document))));
-            return Exit.DONE;
-        }
+        List<Resource> all = kind.list(call.apis().manager().client());
+        var named = new LinkedHashMap<JsonObject, Resource>();
+        call.arguments().stream()
+                .map(word -> kind.require(all, word))
+                .forEach(each -> named.put(each.document(), each));
+        inspection.print(
+                call,
+                kind.word(),
+                List.copyOf(named.keySet()),
+                document -> pretty(Objects.requireNonNull(named.get(document))));
+        return Exit.DONE;
     }
 
     private static List<String> pretty(Resource resource) {

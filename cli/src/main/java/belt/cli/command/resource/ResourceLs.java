@@ -11,7 +11,6 @@ import belt.cli.output.View;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.NaturalOrder;
-import belt.operations.api.Apis;
 import belt.operations.service.Resource;
 import belt.operations.service.ResourceKind;
 import java.util.Comparator;
@@ -42,16 +41,14 @@ final class ResourceLs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient client = apis.manager().client();
-            List<Resource> all = kind.list(client);
-            View<Resource> view = view(client.services());
-            call.find(format)
-                    .ifPresentOrElse(
-                            text -> call.out().docker(view, all, text),
-                            () -> call.out().list(view, all));
-            return Exit.DONE;
-        }
+        ClusterClient client = call.apis().manager().client();
+        List<Resource> all = kind.list(client);
+        View<Resource> view = view(client.services());
+        call.find(format)
+                .ifPresentOrElse(
+                        text -> call.out().docker(view, all, text),
+                        () -> call.out().list(view, all));
+        return Exit.DONE;
     }
 
     private View<Resource> view(List<ServiceSummary> services) {

@@ -29,30 +29,25 @@ record ResourceRm(ResourceKind kind) implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient client = apis.manager().client();
-            List<Resource> all = kind.list(client);
-            List<Resource> named =
-                    call.arguments().stream()
-                            .map(word -> kind.require(all, word))
-                            .distinct()
-                            .toList();
-            List<ServiceSummary> services = client.services();
-            named.forEach(each -> requireUnused(each, services));
-            return Execution.of(
-                            call, named, each -> PlannedChange.remove(kind.word(), each.name(), ""))
-                    .binding(named.stream().map(Resource::id).toList())
-                    .run(() -> {
-                        for (Resource each : named) {
-                            kind.remove(apis.changes(client), each);
-                            call.out()
-                                    .result(
-                                            Result.of(kind.word(), each.name(), "removed")
-                                                    .with("id", each.id()),
-                                            each.name());
-                        }
-                    });
-        }
+        Apis apis = call.apis();
+        ClusterClient client = apis.manager().client();
+        List<Resource> all = kind.list(client);
+        List<Resource> named =
+                call.arguments().stream().map(word -> kind.require(all, word)).distinct().toList();
+        List<ServiceSummary> services = client.services();
+        named.forEach(each -> requireUnused(each, services));
+        return Execution.of(call, named, each -> PlannedChange.remove(kind.word(), each.name(), ""))
+                .binding(named.stream().map(Resource::id).toList())
+                .run(() -> {
+                    for (Resource each : named) {
+                        kind.remove(apis.changes(client), each);
+                        call.out()
+                                .result(
+                                        Result.of(kind.word(), each.name(), "removed")
+                                                .with("id", each.id()),
+                                        each.name());
+                    }
+                });
     }
 
     private void requireUnused(Resource resource, List<ServiceSummary> services) {

@@ -11,7 +11,6 @@ import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
-import belt.operations.api.Apis;
 import belt.operations.state.StateProblem;
 import java.io.PrintStream;
 import java.util.HashMap;
@@ -53,16 +52,14 @@ final class Logs implements Command {
         if (own.isPresent()) {
             return new UnitLog(call, own.get(), lines, call.has(follow)).print(call.argument(0));
         }
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient client = apis.manager().client();
-            var names = new Names(client);
-            try (LogStream log = open(client, call.argument(0), lines, call.has(follow))) {
-                for (var line = log.next(); line.isPresent(); line = log.next()) {
-                    PrintStream to = line.get().error() ? call.io().err() : call.io().out();
-                    String prefix = call.has(raw) ? "" : names.of(line.get()) + "    | ";
-                    to.println(prefix + line.get().text());
-                    to.flush();
-                }
+        ClusterClient client = call.apis().manager().client();
+        var names = new Names(client);
+        try (LogStream log = open(client, call.argument(0), lines, call.has(follow))) {
+            for (var line = log.next(); line.isPresent(); line = log.next()) {
+                PrintStream to = line.get().error() ? call.io().err() : call.io().out();
+                String prefix = call.has(raw) ? "" : names.of(line.get()) + "    | ";
+                to.println(prefix + line.get().text());
+                to.flush();
             }
         }
         return Exit.DONE;

@@ -105,20 +105,18 @@ final class ServiceCreate implements Command {
         return Execution.of(call, planned(wanted))
                 .binding(wanted)
                 .run(() -> {
-                    try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-                        Apis.Reached manager = apis.manager();
-                        String id =
-                                apis.changes(manager.client())
-                                        .createService(
-                                                ResourceKind.requireFileIds(
-                                                        manager.client(), wanted),
-                                                ServiceFlags.login(call, registryAuth, wanted));
-                        // without --name the cluster chooses one
-                        String made = wanted.text("Name").isEmpty() ? id : wanted.text("Name");
-                        call.out().result(Result.of("service", made, "created").with("id", id), id);
-                        if (!call.has(detach)) {
-                            new ConvergenceDisplay(call, apis).await(List.of(id));
-                        }
+                    Apis apis = call.apis();
+                    Apis.Reached manager = apis.manager();
+                    String id =
+                            apis.changes(manager.client())
+                                    .createService(
+                                            ResourceKind.requireFileIds(manager.client(), wanted),
+                                            ServiceFlags.login(call, registryAuth, wanted));
+                    // without --name the cluster chooses one
+                    String made = wanted.text("Name").isEmpty() ? id : wanted.text("Name");
+                    call.out().result(Result.of("service", made, "created").with("id", id), id);
+                    if (!call.has(detach)) {
+                        new ConvergenceDisplay(call, apis).await(List.of(id));
                     }
                 });
     }

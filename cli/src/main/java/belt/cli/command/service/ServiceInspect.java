@@ -6,7 +6,6 @@ import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
-import belt.operations.api.Apis;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,15 +25,13 @@ final class ServiceInspect implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient client = apis.manager().client();
-            var documents = new ArrayList<JsonObject>();
-            for (String name : call.arguments()) {
-                documents.add(client.serviceDocument(ServiceNames.require(client, name).id()));
-            }
-            inspection.print(call, "service", documents, ServiceInspect::pretty);
-            return Exit.DONE;
+        ClusterClient client = call.apis().manager().client();
+        var documents = new ArrayList<JsonObject>();
+        for (String name : call.arguments()) {
+            documents.add(client.serviceDocument(ServiceNames.require(client, name).id()));
         }
+        inspection.print(call, "service", documents, ServiceInspect::pretty);
+        return Exit.DONE;
     }
 
     private static List<String> pretty(JsonObject service) {

@@ -7,7 +7,6 @@ import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.client.ServiceSummary;
-import belt.operations.api.Apis;
 import java.util.List;
 
 /// `belt service ls`.
@@ -26,16 +25,14 @@ final class ServiceLs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            List<ServiceSummary> services = apis.manager().client().services();
-            call.find(format)
-                    .ifPresentOrElse(
-                            text -> call.out().docker(ServiceTable.view(), services, text),
-                            () -> call.out().list(ServiceTable.view(), services));
-            if (services.isEmpty() && call.io().terminals().out()) {
-                call.out().say("no services in " + call.cluster().name());
-            }
-            return Exit.DONE;
+        List<ServiceSummary> services = call.apis().manager().client().services();
+        call.find(format)
+                .ifPresentOrElse(
+                        text -> call.out().docker(ServiceTable.view(), services, text),
+                        () -> call.out().list(ServiceTable.view(), services));
+        if (services.isEmpty() && call.io().terminals().out()) {
+            call.out().say("no services in " + call.cluster().name());
         }
+        return Exit.DONE;
     }
 }

@@ -6,7 +6,6 @@ import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
 import belt.client.TaskSummary;
-import belt.operations.api.Apis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,17 +27,15 @@ final class ServicePs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient client = apis.manager().client();
-            var ids = new ArrayList<String>();
-            for (String name : call.arguments()) {
-                ids.add(ServiceNames.require(client, name).id());
-            }
-            Map<String, List<String>> filters = options.filters(call);
-            filters.put("service", ids);
-            List<TaskSummary> tasks = client.tasks(filters);
-            new TaskTable(call, client, options.style(call)).print(tasks);
-            return Exit.DONE;
+        ClusterClient client = call.apis().manager().client();
+        var ids = new ArrayList<String>();
+        for (String name : call.arguments()) {
+            ids.add(ServiceNames.require(client, name).id());
         }
+        Map<String, List<String>> filters = options.filters(call);
+        filters.put("service", ids);
+        List<TaskSummary> tasks = client.tasks(filters);
+        new TaskTable(call, client, options.style(call)).print(tasks);
+        return Exit.DONE;
     }
 }

@@ -23,27 +23,26 @@ final class ServiceRm implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient client = apis.manager().client();
-            List<ServiceSummary> services = new ArrayList<>();
-            for (String name : call.arguments()) {
-                services.add(ServiceNames.require(client, name));
-            }
-            return Execution.of(
-                            call,
-                            services,
-                            service -> PlannedChange.remove("service", service.name(), ""))
-                    .binding(services.stream().map(ServiceSummary::id).toList())
-                    .run(() -> {
-                        for (int i = 0; i < services.size(); i++) {
-                            apis.changes(client).removeService(services.get(i).id());
-                            call.out()
-                                    .result(
-                                            Result.of("service", services.get(i).name(), "removed")
-                                                    .with("id", services.get(i).id()),
-                                            call.argument(i));
-                        }
-                    });
+        Apis apis = call.apis();
+        ClusterClient client = apis.manager().client();
+        List<ServiceSummary> services = new ArrayList<>();
+        for (String name : call.arguments()) {
+            services.add(ServiceNames.require(client, name));
         }
+        return Execution.of(
+                        call,
+                        services,
+                        service -> PlannedChange.remove("service", service.name(), ""))
+                .binding(services.stream().map(ServiceSummary::id).toList())
+                .run(() -> {
+                    for (int i = 0; i < services.size(); i++) {
+                        apis.changes(client).removeService(services.get(i).id());
+                        call.out()
+                                .result(
+                                        Result.of("service", services.get(i).name(), "removed")
+                                                .with("id", services.get(i).id()),
+                                        call.argument(i));
+                    }
+                });
     }
 }

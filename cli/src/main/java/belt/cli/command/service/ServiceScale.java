@@ -41,45 +41,44 @@ final class ServiceScale implements Command {
             }
             specs.put(word.substring(0, equals), Numbers.count(word.substring(equals + 1)));
         }
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient client = apis.manager().client();
-            var services = new LinkedHashMap<String, ServiceSummary>();
-            for (String name : specs.keySet()) { // check all before changing the first
-                services.put(name, requireReplicated(client, name));
-            }
-            return Execution.of(
-                            call,
-                            services.entrySet(),
-                            each -> planned(each.getValue(), specs.getOrDefault(each.getKey(), 0L)))
-                    .run(() -> {
-                        for (Map.Entry<String, ServiceSummary> each : services.entrySet()) {
-                            String name = each.getKey();
-                            ServiceSummary service = each.getValue();
-                            long replicas = specs.getOrDefault(name, service.desired());
-
-                            apis.changes(client)
-                                    .changeService(
-                                            service.id(),
-                                            spec ->
-                                                    spec.put(
-                                                            replicas,
-                                                            "Mode",
-                                                            "Replicated",
-                                                            "Replicas"));
-                            call.out()
-                                    .result(
-                                            Result.of("service", service.name(), "scaled")
-                                                    .with("id", service.id())
-                                                    .with("replicas", replicas),
-                                            name + " scaled to " + replicas);
-                        }
-
-                        call.io().out().flush();
-                        if (!call.has(detach)) {
-                            new ConvergenceDisplay(call, apis).await(List.copyOf(specs.keySet()));
-                        }
-                    });
+        Apis apis = call.apis();
+        ClusterClient client = apis.manager().client();
+        var services = new LinkedHashMap<String, ServiceSummary>();
+        for (String name : specs.keySet()) { // check all before changing the first
+            services.put(name, requireReplicated(client, name));
         }
+        return Execution.of(
+                        call,
+                        services.entrySet(),
+                        each -> planned(each.getValue(), specs.getOrDefault(each.getKey(), 0L)))
+                .run(() -> {
+                    for (Map.Entry<String, ServiceSummary> each : services.entrySet()) {
+                        String name = each.getKey();
+                        ServiceSummary service = each.getValue();
+                        long replicas = specs.getOrDefault(name, service.desired());
+
+                        apis.changes(client)
+                                .changeService(
+                                        service.id(),
+                                        spec ->
+                                                spec.put(
+                                                        replicas,
+                                                        "Mode",
+                                                        "Replicated",
+                                                        "Replicas"));
+                        call.out()
+                                .result(
+                                        Result.of("service", service.name(), "scaled")
+                                                .with("id", service.id())
+                                                .with("replicas", replicas),
+                                        name + " scaled to " + replicas);
+                    }
+
+                    call.io().out().flush();
+                    if (!call.has(detach)) {
+                        new ConvergenceDisplay(call, apis).await(List.copyOf(specs.keySet()));
+                    }
+                });
     }
 
     private static PlannedChange planned(ServiceSummary service, long replicas) {

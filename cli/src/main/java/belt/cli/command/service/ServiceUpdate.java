@@ -88,36 +88,35 @@ final class ServiceUpdate implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         String name = call.argument(0);
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient client = apis.manager().client();
-            ServiceSummary seen = ServiceNames.require(client, name);
-            JsonObject spec =
-                    call.has(rollback)
-                            ? seen.document().object("PreviousSpec")
-                            : changed(call, client, seen, seen.spec());
-            return Execution.of(call, planned(seen, spec))
-                    .binding(List.of(seen.id(), spec.object("TaskTemplate")))
-                    .run(() -> {
-                        if (call.has(rollback)) {
-                            apis.changes(client).rollbackService(seen);
-                        } else {
-                            apis.changes(client)
-                                    .changeService(
-                                            seen.id(),
-                                            live -> changed(call, client, seen, live),
-                                            ServiceFlags.login(call, registryAuth, spec));
-                        }
-                        call.out()
-                                .result(
-                                        Result.of("service", seen.name(), "updated")
-                                                .with("id", seen.id()),
-                                        name);
-                        call.io().out().flush();
-                        if (!call.has(detach)) {
-                            new ConvergenceDisplay(call, apis).await(List.of(seen.id()));
-                        }
-                    });
-        }
+        Apis apis = call.apis();
+        ClusterClient client = apis.manager().client();
+        ServiceSummary seen = ServiceNames.require(client, name);
+        JsonObject spec =
+                call.has(rollback)
+                        ? seen.document().object("PreviousSpec")
+                        : changed(call, client, seen, seen.spec());
+        return Execution.of(call, planned(seen, spec))
+                .binding(List.of(seen.id(), spec.object("TaskTemplate")))
+                .run(() -> {
+                    if (call.has(rollback)) {
+                        apis.changes(client).rollbackService(seen);
+                    } else {
+                        apis.changes(client)
+                                .changeService(
+                                        seen.id(),
+                                        live -> changed(call, client, seen, live),
+                                        ServiceFlags.login(call, registryAuth, spec));
+                    }
+                    call.out()
+                            .result(
+                                    Result.of("service", seen.name(), "updated")
+                                            .with("id", seen.id()),
+                                    name);
+                    call.io().out().flush();
+                    if (!call.has(detach)) {
+                        new ConvergenceDisplay(call, apis).await(List.of(seen.id()));
+                    }
+                });
     }
 
     private static PlannedChange planned(ServiceSummary seen, JsonObject spec) {

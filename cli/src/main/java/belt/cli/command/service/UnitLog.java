@@ -41,7 +41,8 @@ final class UnitLog {
     int print(String node) throws InterruptedException {
         ClusterState cluster = call.cluster();
         Machine machine = NodeSelection.of(call.invocation(), List.of(node)).getFirst();
-        try (Apis apis = Apis.of(call.invocation(), cluster)) {
+        try {
+            Apis apis = Apis.of(call.invocation(), cluster);
             try (InputStream log = apis.of(machine).unitLog(unit, lines, follow)) {
                 copy(log);
                 return Exit.DONE;

@@ -8,7 +8,6 @@ import belt.cli.output.Out;
 import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.client.NodeVerdict;
-import belt.operations.api.Apis;
 import belt.operations.why.Explainer;
 import belt.operations.why.Explanation;
 import java.util.LinkedHashMap;
@@ -36,15 +35,13 @@ final class Why implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            Explanation why = new Explainer(apis.manager().client()).explain(call.argument(0));
-            if (call.out().structured()) {
-                call.out().one(view(), why);
-            } else {
-                print(call.out(), why);
-            }
-            return Exit.DONE;
+        Explanation why = new Explainer(call.apis().manager().client()).explain(call.argument(0));
+        if (call.out().structured()) {
+            call.out().one(view(), why);
+        } else {
+            print(call.out(), why);
         }
+        return Exit.DONE;
     }
 
     private static void print(Out out, Explanation why) {

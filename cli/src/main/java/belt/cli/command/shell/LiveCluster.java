@@ -80,7 +80,8 @@ final class LiveCluster implements AutoCloseable {
         List<String> machines =
                 cluster.get().inventory().machines().stream().map(each -> each.name()).toList();
         String name = cluster.get().name();
-        try (Apis apis = Apis.watching(invocation, cluster.get())) {
+        try {
+            Apis apis = Apis.watching(invocation, cluster.get());
             ClusterOverview overview = apis.manager().client().overview();
             List<String> services = overview.services().stream().map(Service::name).toList();
             return new Seen(name, standing(overview), new Names(machines, services, clusters));

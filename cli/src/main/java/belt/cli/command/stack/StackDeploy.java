@@ -59,29 +59,28 @@ final class StackDeploy implements Command {
     public int run(Call call) throws InterruptedException {
         String name = stackName(call.argument(0));
         StackSpec wanted = StackSpec.of(name, compose.read(call), call.io().environment());
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient manager = apis.manager().client();
-            Map<String, Secret> logins =
-                    call.has(registryAuth)
-                            ? RegistryLogins.of(call.io().environment(), wanted)
-                            : Map.of();
-            LiveStack live = LiveStack.of(manager);
-            StackPlan.Leftovers leftovers =
-                    call.has(prune) ? StackPlan.Leftovers.PRUNE : StackPlan.Leftovers.KEEP;
-            StackChecks.check(
-                    wanted, live, leftovers); // before registries are asked, which may take long
-            StackSpec resolved =
-                    new Images(call.invocation(), manager, logins)
-                            .resolve(wanted, live, call.get(resolve));
-            StackPlan plan = StackPlan.of(resolved, live, leftovers);
-            return Execution.of(call, plan.planned())
-                    .binding(plan.specs())
-                    .showing(call.out()::announce)
-                    .run(() -> {
-                        new StackRun(call.invocation(), apis, logins).run(plan);
-                        finish(call, apis, wanted, plan);
-                    });
-        }
+        Apis apis = call.apis();
+        ClusterClient manager = apis.manager().client();
+        Map<String, Secret> logins =
+                call.has(registryAuth)
+                        ? RegistryLogins.of(call.io().environment(), wanted)
+                        : Map.of();
+        LiveStack live = LiveStack.of(manager);
+        StackPlan.Leftovers leftovers =
+                call.has(prune) ? StackPlan.Leftovers.PRUNE : StackPlan.Leftovers.KEEP;
+        StackChecks.check(
+                wanted, live, leftovers); // before registries are asked, which may take long
+        StackSpec resolved =
+                new Images(call.invocation(), manager, logins)
+                        .resolve(wanted, live, call.get(resolve));
+        StackPlan plan = StackPlan.of(resolved, live, leftovers);
+        return Execution.of(call, plan.planned())
+                .binding(plan.specs())
+                .showing(call.out()::announce)
+                .run(() -> {
+                    new StackRun(call.invocation(), apis, logins).run(plan);
+                    finish(call, apis, wanted, plan);
+                });
     }
 
     private void finish(Call call, Apis apis, StackSpec wanted, StackPlan plan)

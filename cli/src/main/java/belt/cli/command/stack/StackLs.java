@@ -7,7 +7,6 @@ import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.View;
-import belt.operations.api.Apis;
 import belt.operations.stack.StackNames;
 import java.util.List;
 import java.util.Map;
@@ -28,18 +27,16 @@ final class StackLs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            List<Map.Entry<String, Long>> stacks =
-                    List.copyOf(StackNames.all(apis.manager().client()).entrySet());
-            call.find(format)
-                    .ifPresentOrElse(
-                            text -> call.out().docker(view(), stacks, text),
-                            () -> call.out().list(view(), stacks));
-            if (stacks.isEmpty() && call.io().terminals().out()) {
-                call.out().say("no stacks in " + call.cluster().name());
-            }
-            return Exit.DONE;
+        List<Map.Entry<String, Long>> stacks =
+                List.copyOf(StackNames.all(call.apis().manager().client()).entrySet());
+        call.find(format)
+                .ifPresentOrElse(
+                        text -> call.out().docker(view(), stacks, text),
+                        () -> call.out().list(view(), stacks));
+        if (stacks.isEmpty() && call.io().terminals().out()) {
+            call.out().say("no stacks in " + call.cluster().name());
         }
+        return Exit.DONE;
     }
 
     private static View<Map.Entry<String, Long>> view() {

@@ -7,7 +7,6 @@ import belt.cli.command.Spec;
 import belt.cli.command.service.TaskTable;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
-import belt.operations.api.Apis;
 import belt.operations.stack.StackNames;
 import java.util.List;
 import java.util.Map;
@@ -28,16 +27,14 @@ final class StackPs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient client = apis.manager().client();
-            Map<String, List<String>> filters = options.filters(call);
-            filters.put(
-                    "service",
-                    StackNames.services(client, call.argument(0)).stream()
-                            .map(ServiceSummary::id)
-                            .toList());
-            new TaskTable(call, client, options.style(call)).print(client.tasks(filters));
-            return Exit.DONE;
-        }
+        ClusterClient client = call.apis().manager().client();
+        Map<String, List<String>> filters = options.filters(call);
+        filters.put(
+                "service",
+                StackNames.services(client, call.argument(0)).stream()
+                        .map(ServiceSummary::id)
+                        .toList());
+        new TaskTable(call, client, options.style(call)).print(client.tasks(filters));
+        return Exit.DONE;
     }
 }

@@ -29,29 +29,25 @@ final class StackRm implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient client = apis.manager().client();
-            LiveStack live = LiveStack.of(client);
-            List<StackPlan> plans = new ArrayList<>();
-            for (String name : call.arguments()) {
-                LiveStack own = live.of(name);
-                if (own.isEmpty()) {
-                    throw StackNames.unknown(client, name);
-                }
-                plans.add(StackPlan.removal(name, own));
+        Apis apis = call.apis();
+        ClusterClient client = apis.manager().client();
+        LiveStack live = LiveStack.of(client);
+        List<StackPlan> plans = new ArrayList<>();
+        for (String name : call.arguments()) {
+            LiveStack own = live.of(name);
+            if (own.isEmpty()) {
+                throw StackNames.unknown(client, name);
             }
-            return Execution.of(
-                            call, plans.stream().flatMap(plan -> plan.planned().stream()).toList())
-                    .showing(call.out()::announce)
-                    .run(() -> {
-                        for (StackPlan plan : plans) {
-                            new StackRun(call.invocation(), apis).run(plan);
-                            call.out()
-                                    .result(
-                                            Result.of("stack", plan.stack(), "removed"),
-                                            plan.stack());
-                        }
-                    });
+            plans.add(StackPlan.removal(name, own));
         }
+        return Execution.of(call, plans.stream().flatMap(plan -> plan.planned().stream()).toList())
+                .showing(call.out()::announce)
+                .run(() -> {
+                    for (StackPlan plan : plans) {
+                        new StackRun(call.invocation(), apis).run(plan);
+                        call.out()
+                                .result(Result.of("stack", plan.stack(), "removed"), plan.stack());
+                    }
+                });
     }
 }

@@ -8,7 +8,6 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.service.ServiceTable;
 import belt.client.ServiceSummary;
-import belt.operations.api.Apis;
 import belt.operations.stack.StackNames;
 import java.util.List;
 
@@ -29,14 +28,12 @@ final class StackServices implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            List<ServiceSummary> services =
-                    StackNames.services(apis.manager().client(), call.argument(0));
-            call.find(format)
-                    .ifPresentOrElse(
-                            text -> call.out().docker(ServiceTable.view(), services, text),
-                            () -> call.out().list(ServiceTable.view(), services));
-            return Exit.DONE;
-        }
+        List<ServiceSummary> services =
+                StackNames.services(call.apis().manager().client(), call.argument(0));
+        call.find(format)
+                .ifPresentOrElse(
+                        text -> call.out().docker(ServiceTable.view(), services, text),
+                        () -> call.out().list(ServiceTable.view(), services));
+        return Exit.DONE;
     }
 }

@@ -63,28 +63,29 @@ final class SupportBundleCommand implements Command {
                                             .filter(each -> !each.addresses().isEmpty())
                                             .toList()
                                     : NodeSelection.of(call.invocation(), asked);
-                    try (Apis apis = Apis.watching(call.invocation(), clusterContext.cluster())) {
-                        var bundle = new SupportBundle(clusterContext, apis);
-                        bundle.add(
-                                "belt.txt",
-                                "belt %s%njava %s%nprovider %s%n"
-                                        .formatted(
-                                                Build.text(),
-                                                System.getProperty("java.version", "unknown"),
-                                                clusterContext.config().driver()));
-                        bundle.add("belt.log", log());
-                        bundle.collect(machines);
-                        bundle.write(file);
-                        call.out()
-                                .answer(
-                                        Result.of("file", file.toString())
-                                                .with("entries", List.copyOf(bundle.names())),
-                                        file.toString());
-                        call.out()
-                                .say(
-                                        bundle.names().size()
-                                                + " files; look through them before you pass them on");
-                    }
+                    var bundle =
+                            new SupportBundle(
+                                    clusterContext,
+                                    Apis.watching(call.invocation(), clusterContext.cluster()));
+                    bundle.add(
+                            "belt.txt",
+                            "belt %s%njava %s%nprovider %s%n"
+                                    .formatted(
+                                            Build.text(),
+                                            System.getProperty("java.version", "unknown"),
+                                            clusterContext.config().driver()));
+                    bundle.add("belt.log", log());
+                    bundle.collect(machines);
+                    bundle.write(file);
+                    call.out()
+                            .answer(
+                                    Result.of("file", file.toString())
+                                            .with("entries", List.copyOf(bundle.names())),
+                                    file.toString());
+                    call.out()
+                            .say(
+                                    bundle.names().size()
+                                            + " files; look through them before you pass them on");
                 });
     }
 

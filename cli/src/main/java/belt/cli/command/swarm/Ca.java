@@ -52,31 +52,30 @@ final class Ca implements Command {
             throw new BeltException.InvalidInput(
                     CliProblem.BAD_ARGUMENTS, "--ca-cert needs --rotate");
         }
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient manager = apis.manager().client();
-            if (!call.has(rotate)) {
-                print(call, manager.rootPem());
-                return Exit.DONE;
-            }
-            return Execution.planned(
-                            call,
-                            () ->
-                                    List.of(
-                                            PlannedChange.update(
-                                                    "cluster",
-                                                    call.cluster().name(),
-                                                    "replace the CA: new certificates for "
-                                                            + manager.nodes().size()
-                                                            + " nodes, new join tokens")))
-                    .run(() -> {
-                        apis.changes(manager).rotateCa(given);
-                        if (call.has(detach)) {
-                            call.out().answer(Result.of("ca", call.cluster().name(), "rotating"));
-                        } else {
-                            await(call, apis);
-                        }
-                    });
+        Apis apis = call.apis();
+        ClusterClient manager = apis.manager().client();
+        if (!call.has(rotate)) {
+            print(call, manager.rootPem());
+            return Exit.DONE;
         }
+        return Execution.planned(
+                        call,
+                        () ->
+                                List.of(
+                                        PlannedChange.update(
+                                                "cluster",
+                                                call.cluster().name(),
+                                                "replace the CA: new certificates for "
+                                                        + manager.nodes().size()
+                                                        + " nodes, new join tokens")))
+                .run(() -> {
+                    apis.changes(manager).rotateCa(given);
+                    if (call.has(detach)) {
+                        call.out().answer(Result.of("ca", call.cluster().name(), "rotating"));
+                    } else {
+                        await(call, apis);
+                    }
+                });
     }
 
     private static void await(Call call, Apis apis) throws InterruptedException {

@@ -46,29 +46,28 @@ final class Docker implements Command {
         ClusterState cluster = call.cluster();
         BuildContext.check(call);
         Optional<DockerCli> cli = DockerCli.find(call);
-        try (Apis apis = Apis.of(call.invocation(), cluster)) {
-            apis.credentials(); // created or renewed if due
-            Optional<List<String>> asked = call.find(Globals.NODES).filter(each -> !each.isEmpty());
-            List<Machine> machines =
-                    asked.isPresent()
-                            ? NodeSelection.of(call.invocation(), asked.get())
-                            : List.of(
-                                    DockerWords.areForManagers(call.arguments())
-                                            ? apis.forCluster()
-                                            : apis.forEngine());
-            if (machines.size() > 1) {
-                return many(call, cluster, apis, cli, machines);
-            }
-            Machine machine = machines.getFirst();
-            if (cli.isEmpty()) {
-                return new RemoteDocker(call, cluster).run(machine, call.arguments());
-            }
-            int code = cli.get().run(apis, machine, call.arguments());
-            if (code != 0) {
-                hint(call, apis, machine);
-            }
-            return code;
+        Apis apis = Apis.of(call.invocation(), cluster);
+        apis.credentials(); // created or renewed if due
+        Optional<List<String>> asked = call.find(Globals.NODES).filter(each -> !each.isEmpty());
+        List<Machine> machines =
+                asked.isPresent()
+                        ? NodeSelection.of(call.invocation(), asked.get())
+                        : List.of(
+                                DockerWords.areForManagers(call.arguments())
+                                        ? apis.forCluster()
+                                        : apis.forEngine());
+        if (machines.size() > 1) {
+            return many(call, cluster, apis, cli, machines);
         }
+        Machine machine = machines.getFirst();
+        if (cli.isEmpty()) {
+            return new RemoteDocker(call, cluster).run(machine, call.arguments());
+        }
+        int code = cli.get().run(apis, machine, call.arguments());
+        if (code != 0) {
+            hint(call, apis, machine);
+        }
+        return code;
     }
 
     /// Adds what docker's own message cannot tell.

@@ -50,23 +50,21 @@ final class Env implements Command {
 
     private static Map<String, String> variables(Call call) throws InterruptedException {
         ClusterState cluster = call.cluster();
-        try (Apis apis = Apis.of(call.invocation(), cluster)) {
-            apis.credentials(); // created or renewed if due
-            Machine machine =
-                    call.arguments().isEmpty()
-                            ? apis.forEngine()
-                            : NodeSelection.of(call.invocation(), List.of(call.argument(0)))
-                                    .getFirst();
-            if (Nodes.lacksCertificate(cluster, machine)) {
-                call.out()
-                        .warn(
-                                machine.name()
-                                        + " has no certificate for its API yet: belt repair "
-                                        + machine.name());
-            }
-            Map<String, String> variables = DockerCli.variables(call, cluster, machine);
-            variables.put("DOCKER_MACHINE_NAME", machine.name());
-            return variables;
+        Apis apis = Apis.of(call.invocation(), cluster);
+        apis.credentials(); // created or renewed if due
+        Machine machine =
+                call.arguments().isEmpty()
+                        ? apis.forEngine()
+                        : NodeSelection.of(call.invocation(), List.of(call.argument(0))).getFirst();
+        if (Nodes.lacksCertificate(cluster, machine)) {
+            call.out()
+                    .warn(
+                            machine.name()
+                                    + " has no certificate for its API yet: belt repair "
+                                    + machine.name());
         }
+        Map<String, String> variables = DockerCli.variables(call, cluster, machine);
+        variables.put("DOCKER_MACHINE_NAME", machine.name());
+        return variables;
     }
 }

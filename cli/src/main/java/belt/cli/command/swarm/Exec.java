@@ -101,7 +101,8 @@ final class Exec implements Command {
                     where, cluster.inventory().machines().stream().map(Machine::name).toList());
         }
         if (hasNodes || machine.isEmpty()) {
-            try (Apis apis = Apis.of(call.invocation(), cluster)) {
+            try {
+                Apis apis = Apis.of(call.invocation(), cluster);
                 ClusterClient client = apis.manager().client();
                 Optional<TaskSummary> task = task(client, where);
                 if (task.isPresent()) {

@@ -65,9 +65,7 @@ final class Init implements Command {
                                                 : ", address pool " + wanted)))
                 .run(() -> {
                     NodeInfo before;
-                    try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
-                        before = apis.of(machine).node();
-                    }
+                    before = Apis.of(clusterContext).of(machine).node();
                     String id =
                             Joiner.init(
                                     clusterContext,

@@ -99,10 +99,11 @@ final class Join implements Command {
 
     private static void probe(ClusterContext clusterContext, List<Machine> joined)
             throws InterruptedException {
-        try (Apis apis = Apis.of(clusterContext.invocation(), clusterContext.cluster())) {
-            JoinCheck.start(clusterContext, apis, joined.stream().map(Machine::name).toList())
-                    .report();
-        }
+        JoinCheck.start(
+                        clusterContext,
+                        Apis.of(clusterContext),
+                        joined.stream().map(Machine::name).toList())
+                .report();
     }
 
     private String again(Call call) {
@@ -111,9 +112,7 @@ final class Join implements Command {
 
     private static Machine manager(Call call, ClusterContext clusterContext)
             throws InterruptedException {
-        try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
-            return apis.manager().machine();
-        }
+        return Apis.of(clusterContext).manager().machine();
     }
 
     private static void say(Call call, Outcome<String> outcome) {

@@ -10,7 +10,6 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.SwarmTokens;
 import belt.core.Secret;
-import belt.operations.api.Apis;
 import belt.operations.api.ManagerPlace;
 import belt.provider.IpAddress;
 import belt.provider.Site;
@@ -43,45 +42,39 @@ final class JoinToken implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         Role role = Globals.choice(Role.values(), call.argument(0));
-        try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-            ClusterClient manager = apis.manager().client();
-            SwarmTokens tokens = manager.tokens();
-            Secret token = role == Role.MANAGER ? tokens.manager() : tokens.worker();
-            if (call.has(quiet) || call.has(Globals.QUIET)) {
-                call.out().line(token.reveal());
-                return Exit.DONE;
-            }
-            String address = manager.node().managers().getFirst();
-            call.out()
-                    .answer(
-                            Result.of("joinToken", Globals.word(role))
-                                    .with("token", token.reveal())
-                                    .with("manager", address),
-                            "To add a "
-                                    + Globals.word(role)
-                                    + " to this swarm, run the following command:\n",
-                            "    docker swarm join --token "
-                                    + token.reveal()
-                                    + " "
-                                    + address
-                                    + "\n");
-            ManagerPlace.of(call.cluster(), manager.nodes()).stream()
-                    .filter(each ->
-                            each.publicAddress()
-                                    .filter(open -> !open.equals(each.clusterAddress()))
-                                    .isPresent())
-                    .findFirst()
-                    .ifPresent(each ->
-                            call.out()
-                                    .say(
-                                            "from outside of site "
-                                                    + Site.shown(each.site())
-                                                    + ", name "
-                                                    + IpAddress.withPort(
-                                                            each.publicAddress().orElseThrow(),
-                                                            ManagerPlace.PORT)
-                                                    + " instead"));
+        ClusterClient manager = call.apis().manager().client();
+        SwarmTokens tokens = manager.tokens();
+        Secret token = role == Role.MANAGER ? tokens.manager() : tokens.worker();
+        if (call.has(quiet) || call.has(Globals.QUIET)) {
+            call.out().line(token.reveal());
             return Exit.DONE;
         }
+        String address = manager.node().managers().getFirst();
+        call.out()
+                .answer(
+                        Result.of("joinToken", Globals.word(role))
+                                .with("token", token.reveal())
+                                .with("manager", address),
+                        "To add a "
+                                + Globals.word(role)
+                                + " to this swarm, run the following command:\n",
+                        "    docker swarm join --token " + token.reveal() + " " + address + "\n");
+        ManagerPlace.of(call.cluster(), manager.nodes()).stream()
+                .filter(each ->
+                        each.publicAddress()
+                                .filter(open -> !open.equals(each.clusterAddress()))
+                                .isPresent())
+                .findFirst()
+                .ifPresent(each ->
+                        call.out()
+                                .say(
+                                        "from outside of site "
+                                                + Site.shown(each.site())
+                                                + ", name "
+                                                + IpAddress.withPort(
+                                                        each.publicAddress().orElseThrow(),
+                                                        ManagerPlace.PORT)
+                                                + " instead"));
+        return Exit.DONE;
     }
 }

@@ -72,28 +72,26 @@ final class Leave implements Command {
                 })
                 .noting(() -> refusals(call, cluster, machines))
                 .run(() -> {
-                    try (Apis apis = Apis.of(call.invocation(), cluster)) {
-                        List<Fanout.Job<String>> jobs =
-                                machines.stream()
-                                        .map(machine ->
-                                                new Fanout.Job<>(
-                                                        machine.name(),
-                                                        () -> leave(call, apis, machine)))
-                                        .toList();
-                        List<Outcome<String>> outcomes =
-                                new Fanout(call.get(Globals.PARALLEL)).run(jobs);
-                        for (Outcome<String> outcome : outcomes) {
-                            if (outcome instanceof Outcome.Done<String>(var node, var said)) {
-                                call.out()
-                                        .result(
-                                                Result.of("node", node, "left")
-                                                        .with("message", said),
-                                                node + ": " + said);
-                            }
+                    Apis apis = Apis.of(call.invocation(), cluster);
+                    List<Fanout.Job<String>> jobs =
+                            machines.stream()
+                                    .map(machine ->
+                                            new Fanout.Job<>(
+                                                    machine.name(),
+                                                    () -> leave(call, apis, machine)))
+                                    .toList();
+                    List<Outcome<String>> outcomes =
+                            new Fanout(call.get(Globals.PARALLEL)).run(jobs);
+                    for (Outcome<String> outcome : outcomes) {
+                        if (outcome instanceof Outcome.Done<String>(var node, var said)) {
+                            call.out()
+                                    .result(
+                                            Result.of("node", node, "left").with("message", said),
+                                            node + ": " + said);
                         }
-                        OutcomeSummary.remember(cluster, outcomes);
-                        OutcomeSummary.require(outcomes, "did not leave");
                     }
+                    OutcomeSummary.remember(cluster, outcomes);
+                    OutcomeSummary.require(outcomes, "did not leave");
                 });
     }
 
@@ -122,13 +120,11 @@ final class Leave implements Command {
         if (call.has(force)) {
             return;
         }
-        try (Apis apis = Apis.of(call.invocation(), cluster)) {
-            for (Apis.Reached each : apis.answering(machines)) {
-                String name = each.machine().name();
-                if (each.manager()) {
-                    Risks.refused(
-                            call.invocation(), name + " is a manager: belt node demote " + name);
-                }
+        Apis apis = Apis.of(call.invocation(), cluster);
+        for (Apis.Reached each : apis.answering(machines)) {
+            String name = each.machine().name();
+            if (each.manager()) {
+                Risks.refused(call.invocation(), name + " is a manager: belt node demote " + name);
             }
         }
     }

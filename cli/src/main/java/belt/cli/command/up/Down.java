@@ -79,8 +79,8 @@ final class Down implements Command {
                                         Risk.DATA_LOSS))
                 .locking(clusterContext, FileArgument.holder(call))
                 .run(() -> {
-                    try (Progress progress = call.progress("down");
-                            Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
+                    try (Progress progress = call.progress("down")) {
+                        Apis apis = Apis.of(clusterContext);
                         if (!clusterContext
                                 .cluster()
                                 .inventory()

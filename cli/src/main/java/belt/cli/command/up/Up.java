@@ -95,8 +95,8 @@ final class Up implements Command {
                     try (var _ = call.interrupts().during(call.again());
                             var _ =
                                     MachineOperations.lock(
-                                            clusterContext, FileArgument.holder(call));
-                            Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
+                                            clusterContext, FileArgument.holder(call))) {
+                        Apis apis = Apis.of(clusterContext);
                         return run(call, file, compose, clusterContext, apis, needs, fresh);
                     }
                 });
@@ -122,9 +122,7 @@ final class Up implements Command {
             return Comparison.ofNew(file, compose, planned);
         }
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), existing(call, file));
-        try (Apis apis = Apis.of(call.invocation(), clusterContext.cluster())) {
-            return Comparison.of(file, compose, clusterContext, apis, false);
-        }
+        return Comparison.of(file, compose, clusterContext, Apis.of(clusterContext), false);
     }
 
     private static int run(

@@ -150,9 +150,7 @@ final class Upgrade implements Command {
                         : NodeSelection.among(
                                 invocation, clusterContext.cluster(), call.arguments(), all);
         List<NodeSummary> nodes;
-        try (Apis apis = Apis.of(invocation, clusterContext.cluster())) {
-            nodes = apis.manager().client().nodes();
-        }
+        nodes = Apis.of(invocation, clusterContext.cluster()).manager().client().nodes();
         var scope = new Scope(call.has(engine), call.has(system), call.has(reboot));
         var planner = new UpgradePlanner(clusterContext, nodes, scope, call.get(batch));
         UpgradePlan plan =

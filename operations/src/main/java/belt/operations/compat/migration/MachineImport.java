@@ -234,7 +234,7 @@ public final class MachineImport {
                             Files.exists(file) ? file : config.folder().resolve("config.json"))
                     .toInstant();
         } catch (IOException _) {
-            return clusterContext.invocation().environment().clock().instant();
+            return clusterContext.environment().clock().instant();
         }
     }
 }

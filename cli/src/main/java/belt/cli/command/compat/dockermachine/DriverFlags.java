@@ -186,6 +186,13 @@ final class DriverFlags {
         }
         Io with = call.io().withEnv(Map.copyOf(env));
         var values = new Values(call.values().options(), call.arguments(), with.env());
-        return new Call(call.spec(), values, with, call.tree(), call.out(), call.interrupts());
+        return new Call(
+                call.spec(),
+                values,
+                with,
+                call.tree(),
+                call.out(),
+                call.interrupts(),
+                call.connections());
     }
 }

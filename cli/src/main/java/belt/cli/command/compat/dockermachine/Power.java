@@ -188,7 +188,7 @@ final class Power implements Command {
         for (Machine machine : machines) {
             call.out().line(doing() + " \"" + machine.name() + "\"...");
             try (SshSession session =
-                    new ClusterSsh(call.invocation(), clusterContext.cluster())
+                    new ClusterSsh(clusterContext)
                             .client(List.of(machine))
                             .connect(ClusterSsh.target(machine))) {
                 // in the background: the reply must be sent before the network goes down

@@ -68,9 +68,7 @@ final class Upgrade implements Command {
     private static void upgrade(Call call, ClusterContext clusterContext, Machine machine)
             throws InterruptedException {
         call.out().line("Upgrading docker...");
-        var client =
-                new ClusterSsh(call.invocation(), clusterContext.cluster())
-                        .client(List.of(machine));
+        var client = new ClusterSsh(clusterContext).client(List.of(machine));
         try (SshSession session = client.connect(ClusterSsh.target(machine))) {
             if (PackageUpgrades.upgradeEngine(session)) {
                 call.out().line("Restarting docker...");

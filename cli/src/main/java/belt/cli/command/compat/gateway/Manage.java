@@ -13,7 +13,6 @@ import belt.gateway.Gateway;
 import belt.gateway.placement.Filter;
 import belt.gateway.placement.Placement;
 import belt.gateway.placement.Strategy;
-import belt.operations.api.Apis;
 import belt.operations.invocation.RequestProblem;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -93,9 +92,7 @@ final class Manage implements Command {
                         ? engines.of(call.cluster())
                         : engines.of(discovery.parse(call, call.argument(0)));
         if (entrance instanceof Entrance.Tls) {
-            try (Apis apis = Apis.of(call.invocation(), call.cluster())) {
-                serve(call, address, entrance, source, placement, new Revocations(apis));
-            }
+            serve(call, address, entrance, source, placement, new Revocations(call.apis()));
         } else {
             serve(call, address, entrance, source, placement, _ -> false);
         }
