@@ -1,5 +1,12 @@
 package belt.cli;
 
+import belt.client.SharedFile;
+import java.util.concurrent.TimeUnit;
+import com.sun.net.httpserver.HttpServer;
+import belt.operations.monitor.PushAddress;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.concurrent.LinkedBlockingQueue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClusterClient;
@@ -79,11 +86,39 @@ class SwarmCommandsTest {
     }
 
     @Test
-    void thePasswordForFiguresIsNotInWhatEveryRoleReads() {
+    void aPasswordForMetricsIsASecretThatOnlyTheReceiverGets() throws Exception {
+        var queries = new LinkedBlockingQueue<String>();
+        HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        receiver.createContext("/write", exchange -> {
+            queries.add(exchange.getRequestURI().getQuery());
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        receiver.start();
+        try (var world = ServedWorld.in(folder, 1)) {
+            ClusterClient api = world.served().nodes().api();
+            String url = "http://127.0.0.1:" + receiver.getAddress().getPort() + "/write?db=a&p=";
+            world.run().belt(0, "monitor", "push", url + "former");
+            world.run().belt(0, "monitor", "push", url + "hunter2");
+            assertThat(api.cluster().toString()).contains("/write?db=a").doesNotContain("hunter2");
+            assertThat(api.files(SharedFile.Kind.SECRET)).hasSize(1);
+            String query;
+            do {
+                query = queries.poll(1, TimeUnit.MINUTES);
+            } while ("db=a&p=former".equals(query));
+            assertThat(query).isEqualTo("db=a&p=hunter2");
+            world.run().belt(0, "monitor", "push", "off");
+            assertThat(api.files(SharedFile.Kind.SECRET)).isEmpty();
+        } finally {
+            receiver.stop(0);
+        }
+    }
+
+    @Test void aPasswordThatAnOlderBeltLeftInALabelIsNotInWhatEveryRoleReads() {
         try (var world = ServedWorld.in(folder, 1)) {
             ClusterClient api = world.served().nodes().api();
             api.setClusterLabel("team", "shop");
-            api.setClusterLabel(MonitorStack.PUSH_LABEL, "http://127.0.0.1:1/write?db=a&p=hunter2");
+            api.setClusterLabel(PushAddress.LABEL, "http://127.0.0.1:1/write?db=a&p=hunter2");
             assertThat(api.cluster().toString()).contains("hunter2");
             assertThat(api.info().toString()).contains("shop").doesNotContain("hunter2");
         }

@@ -103,8 +103,7 @@ public final class ClusterBackup {
                                         && !look.vanished().contains(each.id()))
                         .map(Machine::name)
                         .toList();
-        List<String> silent =
-                Managers.of(context.invocation(), context.cluster()).suspected(running);
+        List<String> silent = Managers.of(context).suspected(running);
         return silent.isEmpty()
                 ? Optional.empty()
                 : Optional.of("cannot find out whether a manager works on " + Risks.named(silent));

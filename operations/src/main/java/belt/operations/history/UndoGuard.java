@@ -4,8 +4,8 @@ import belt.client.HistoryEntry;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
 import belt.operations.invocation.Invocation;
-import belt.operations.join.NodeReplacement;
 import belt.operations.operation.OperationRecords;
+import belt.operations.power.NodeReplacement;
 import belt.pki.CertificateRejected;
 import belt.pki.Operator;
 

@@ -3,7 +3,6 @@ package belt.operations.join;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
-import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.operations.api.Apis;
@@ -44,7 +43,7 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
     /// Makes a node a manager or a worker, and waits until it is; the firewall follows.
     public void setRole(String nodeId, boolean asManager) throws InterruptedException {
         String role = asManager ? "manager" : "worker";
-        NodeSummary node = read(client -> client.requireNode(nodeId));
+        NodeSummary node = require(nodeId);
         var rules = new ManagerRules(clusterContext);
         if (asManager) {
             rules.add(node.hostname(), manager());
@@ -82,28 +81,23 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
                                 "Labels"));
     }
 
-    /// Demotes a node if need be, moves its tasks away, and takes it out of the cluster.
-    public void removeNode(String nodeId, boolean isManager) throws InterruptedException {
-        if (isManager) {
-            setRole(nodeId, false);
-        }
-        NodeSummary node = read(client -> client.requireNode(nodeId));
-        change(node, spec -> spec.put("drain", "Availability"));
-        settle(
-                "no task runs on " + node.hostname(),
-                () ->
-                        manager().requireNode(nodeId).state().equals("down")
-                                || tasksOn(nodeId).stream().noneMatch(TaskSummary::running));
+    /// Takes a node out of the cluster, whatever runs on it.
+    public void remove(NodeSummary node) throws InterruptedException {
         settle(
                 "node " + node.hostname() + " could be removed",
                 () -> {
                     try {
-                        apis.changes(manager()).removeNode(nodeId, true);
+                        apis.changes(manager()).removeNode(node.id(), true);
                     } catch (BeltException.NotFound _) {
                         // an attempt whose answer was lost has done it
                     }
                     return true;
                 });
+    }
+
+    /// A node as it is now.
+    public NodeSummary require(String nodeId) throws InterruptedException {
+        return read(client -> client.requireNode(nodeId));
     }
 
     /// Repeats a change of a node's spec if the managers lose their leader meanwhile: the same change twice is one.
@@ -115,10 +109,6 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
                     apis.changes(manager()).changeNode(node.id(), edit);
                     return true;
                 });
-    }
-
-    private List<TaskSummary> tasksOn(String nodeId) throws InterruptedException {
-        return manager().tasks(Map.of("node", List.of(nodeId)));
     }
 
     /// Tolerates periods in which no manager answers: a change of the managers may cause a leader election.

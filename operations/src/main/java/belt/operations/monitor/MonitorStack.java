@@ -37,8 +37,7 @@ public final class MonitorStack {
     /// Where the password of Grafana's user `admin` is kept, below the cluster's folder.
     public static final String PASSWORD = "monitor/password";
 
-    /// The cluster's label with the address to which the leader sends its metrics.
-    public static final String PUSH_LABEL = "belt.influx-url";
+
 
     /// What keeps the measurements.
     public enum Database {
@@ -148,17 +147,15 @@ public final class MonitorStack {
             return pushWithout();
         }
         return Optional.of("http://127.0.0.1" + WRITE + kept(WRITER, password()))
-                .filter(url -> !url.equals(pushUrl()));
+                .filter(url -> !new PushAddress(manager).isLike(url));
     }
 
     /// The same without the stack. An address that the operator has set stays.
     public Optional<String> pushWithout() {
-        return pushUrl().contains(WRITE) ? Optional.of("") : Optional.empty();
+        return new PushAddress(manager).shown().contains(WRITE) ? Optional.of("") : Optional.empty();
     }
 
-    private String pushUrl() {
-        return manager.cluster().text("Spec", "Labels", PUSH_LABEL);
-    }
+
 
     private Map<String, String> forInfluxDb() {
         var values = new LinkedHashMap<String, String>();

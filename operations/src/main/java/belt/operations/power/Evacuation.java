@@ -8,8 +8,10 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.NodeLabels;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.invocation.Risk;
+import belt.operations.join.NodeChanges;
 import belt.operations.relocation.Forecast;
 import belt.operations.relocation.Relocation;
 import belt.operations.service.ServiceProblem;
@@ -30,20 +32,20 @@ import java.util.stream.Collectors;
 /// @param clusterContext the cluster
 /// @param apis its machines' APIs
 public record Evacuation(ClusterContext clusterContext, Apis apis) {
-    /// The node label with the availability from before.
-    static final String LABEL = "belt.evacuated";
 
     private static final Duration INTERVAL = Duration.ofMillis(300);
     private static final Duration RESTART_DELAY = Duration.ofSeconds(5);
 
     /// Whether an earlier evacuation did not end.
     static boolean isMarked(NodeSummary node) {
-        return node.spec().textMap("Labels").containsKey(LABEL);
+        return node.spec().textMap("Labels").containsKey(NodeLabels.EVACUATED);
     }
 
     /// The availability that a node has after its evacuation.
     static String availabilityAfter(NodeSummary node) {
-        return node.spec().textMap("Labels").getOrDefault(LABEL, node.availability());
+        return node.spec()
+                .textMap("Labels")
+                .getOrDefault(NodeLabels.EVACUATED, node.availability());
     }
 
     /// Ends when no task runs on those of the nodes that are up, and their services have as many running tasks as before.
@@ -63,14 +65,14 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
                             node.id(),
                             spec -> {
                                 var labels = new LinkedHashMap<>(spec.textMap("Labels"));
-                                labels.putIfAbsent(LABEL, spec.text("Availability"));
+                                labels.putIfAbsent(NodeLabels.EVACUATED, spec.text("Availability"));
                                 return spec.put(labels, "Labels").put("drain", "Availability");
                             });
         }
         try {
             await(ids, before);
         } catch (BeltException | InterruptedException e) {
-            end(nodes);
+            end(apis, nodes);
             throw e;
         }
     }
@@ -104,16 +106,36 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
         begin(nodes);
         for (NodeSummary node : nodes) {
             apis.changes(apis.manager().client())
-                    .changeNode(node.id(), spec -> spec.remove("Labels", LABEL));
+                    .changeNode(node.id(), spec -> spec.remove("Labels", NodeLabels.EVACUATED));
         }
     }
 
-    /// Gives the nodes their availability back.
-    void end(List<NodeSummary> nodes) throws InterruptedException {
-        end(apis, nodes);
+    /// Demotes a node if need be, moves its tasks away, and takes it out of the cluster. The operator has been told of tasks
+    /// that have no other place: they are not waited for.
+    public void remove(String nodeId, boolean isManager) throws InterruptedException {
+        var nodes = new NodeChanges(clusterContext, apis);
+        if (isManager) {
+            nodes.setRole(nodeId, false);
+        }
+        NodeSummary node = nodes.require(nodeId);
+        Set<String> ids = Set.of(nodeId);
+        var before = new HashMap<String, Long>();
+        apis.changeThroughElections(
+                node.hostname() + " is drained",
+                changes -> {
+                    running(changes.client(), ids).forEach(before::putIfAbsent);
+                    changes.changeNode(nodeId, spec -> spec.put("drain", "Availability"));
+                });
+        try {
+            await(ids, node.ready() ? before : Map.of());
+        } catch (BeltException.Refused e) {
+            clusterContext.out().warn(String.valueOf(e.getMessage()));
+            await(ids, Map.of());
+        }
+        nodes.remove(node);
     }
 
-    /// The same without an evacuation that continues.
+    /// Gives the nodes their availability back.
     static void end(Apis apis, List<NodeSummary> nodes) throws InterruptedException {
         for (NodeSummary node : nodes) {
             apis.changeThroughElections(
@@ -123,7 +145,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
                                     node.id(),
                                     spec -> {
                                         var labels = new LinkedHashMap<>(spec.textMap("Labels"));
-                                        String before = labels.remove(LABEL);
+                                        String before = labels.remove(NodeLabels.EVACUATED);
                                         return before == null
                                                 ? spec
                                                 : spec.put(labels, "Labels")

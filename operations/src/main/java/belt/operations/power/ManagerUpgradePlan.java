@@ -4,6 +4,7 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.NodeLabels;
 import belt.operations.plan.PlannedChange;
 import belt.operations.power.ResizePlan.Change;
 import belt.operations.relocation.Forecast;
@@ -34,9 +35,6 @@ public record ManagerUpgradePlan(
     ///
     /// @param remedy the command that brings another one
     public record Loss(String text, String remedy) {}
-
-    /// The node label of a manager that is a worker only while it is upgraded.
-    public static final String LABEL = "belt.upgrading";
 
     /// One manager.
     ///
@@ -133,7 +131,7 @@ public record ManagerUpgradePlan(
 
     /// Whether an earlier upgrade of it did not end.
     static boolean isMarked(NodeSummary node) {
-        return node.spec().textMap("Labels").containsKey(LABEL);
+        return node.spec().textMap("Labels").containsKey(NodeLabels.UPGRADING);
     }
 
     private static void requireManagers(List<Machine> machines, Set<String> managers) {
@@ -208,7 +206,7 @@ public record ManagerUpgradePlan(
     public static String resumeCommand(List<NodeSummary> nodes) {
         String plain = "belt manager upgrade";
         return nodes.stream()
-                .map(node -> node.spec().textMap("Labels").getOrDefault(LABEL, ""))
+                .map(node -> node.spec().textMap("Labels").getOrDefault(NodeLabels.UPGRADING, ""))
                 .filter(command -> command.startsWith(plain) || command.startsWith("belt upgrade"))
                 .findFirst()
                 .orElseGet(() -> plain + " " + String.join(" ", interrupted(nodes)));

@@ -2,6 +2,7 @@ package belt.operations.power;
 
 import belt.client.NodeSummary;
 import belt.core.NaturalOrder;
+import belt.operations.cluster.ClusterContext;
 import belt.operations.invocation.Invocation;
 import belt.operations.invocation.Risks;
 import belt.operations.state.ClusterState;
@@ -35,6 +36,11 @@ public record Managers(
     }
 
     /// Queries nodes until one can tell.
+    public static Managers of(ClusterContext context) throws InterruptedException {
+        return of(context.invocation(), context.cluster());
+    }
+
+    /// The same.
     public static Managers of(Invocation invocation, ClusterState cluster)
             throws InterruptedException {
         return new ManagerSearch(invocation, cluster).run(true);

@@ -1,13 +1,10 @@
 package belt.operations.power;
 
 import belt.client.NodeSummary;
-import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.Progress;
-import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
-import belt.operations.machine.MachineOperations;
 import belt.operations.power.NodeUpgradePlan.Scope;
 import belt.operations.power.NodeUpgradePlan.Step;
 import belt.operations.relocation.Relocation;
@@ -15,12 +12,11 @@ import belt.operations.ssh.ClusterSsh;
 import belt.provider.Machine;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Upgrades nodes in batches while the cluster works. Tasks move away first where containers may end; the next batch
 /// begins when all nodes of this one are ready again.
@@ -41,89 +37,56 @@ public record NodeUpgrade(
     public List<Outcome<Machine>> run(NodeUpgradePlan plan, List<NodeSummary> nodes)
             throws InterruptedException {
         progress.expect(plan.steps().size());
-        return new RollingBatches(clusterContext, progress)
-                .run(plan.batches(nodes, batch), this::together);
+        return new RollingOperation(clusterContext, progress)
+                .run(plan.batches(nodes, batch), Step::machine, this::steps);
     }
 
-    private List<Outcome<Machine>> together(List<Step> steps) throws InterruptedException {
-        List<NodeSummary> moving = steps.stream().filter(Step::interrupts).map(Step::node).toList();
-        var failed = new HashMap<String, BeltException>();
-        try {
-            Apis apis = Apis.of(clusterContext);
-            steps.stream()
-                    .filter(Step::interrupts)
-                    .forEach(step -> progress.state(step.machine().name(), "moving its tasks"));
-            var evacuation = new Evacuation(clusterContext, apis);
-            evacuation.requireAsPlanned(moving, agreed);
-            evacuation.begin(moving);
-        } catch (BeltException e) {
-            steps.forEach(step -> failed.put(step.machine().name(), e));
-            return outcomes(steps, failed);
-        }
-        try {
-            return upgraded(steps, moving, failed);
-        } catch (BeltException | InterruptedException e) {
-            sayDrained(moving);
-            throw e;
-        }
+    private List<RollingOperation.Step> steps(List<Step> planned) {
+        List<NodeSummary> moving =
+                planned.stream().filter(Step::interrupts).map(Step::node).toList();
+        Set<String> stopped = names(planned.stream().filter(Step::leftStopped));
+        List<Step> upgraded =
+                planned.stream().filter(step -> step.interrupts() && !step.leftStopped()).toList();
+        var reboots =
+                new HashSet<>(
+                        scope.packages()
+                                ? Set.of()
+                                : names(upgraded.stream().filter(Step::reboot)));
+        var members = new MemberSteps(clusterContext, progress);
+        var machines = new MachineSteps(clusterContext, new StageProgress(progress));
+        RollingOperation.Step packages = each -> reboots.addAll(upgradePackages(upgraded, each));
+        return List.of(
+                members.drain(moving, agreed),
+                machines.power(
+                        PowerChange.START, "starting", each -> stopped.contains(each.name())),
+                packages.onlyIf(scope.packages()),
+                machines.reboot(each -> reboots.contains(each.name())),
+                machines.updateDaemon(_ -> true),
+                members.undrain(moving),
+                this::report);
     }
 
-    private List<Outcome<Machine>> upgraded(
-            List<Step> steps, List<NodeSummary> moving, Map<String, BeltException> failed)
-            throws InterruptedException {
-        var stage = new StageProgress(progress);
-        List<Machine> stopped =
-                steps.stream().filter(Step::leftStopped).map(Step::machine).toList();
-        if (!stopped.isEmpty()) {
-            stopped.forEach(machine -> progress.state(machine.name(), "starting"));
-            ResizeRun.keep(new MachineOperations(clusterContext, stage).start(stopped), failed);
-        }
-        Set<String> reboots = upgradePackages(steps, failed);
-        List<Machine> rebooting = machines(steps, reboots);
-        if (!rebooting.isEmpty()) {
-            rebooting.forEach(machine -> progress.state(machine.name(), "rebooting"));
-            ResizeRun.keep(new Reboots(clusterContext, stage).run(rebooting), failed);
-        }
-        List<Machine> all =
-                steps.stream()
-                        .map(step -> clusterContext.cluster().inventory().latest(step.machine()))
-                        .toList();
-        new RecoveryWaiter(clusterContext, stage, true)
-                .keepingTasks(all)
-                .forEach(failed::putIfAbsent);
-        restore(moving, failed);
-        return outcomes(steps, failed);
+    private static Set<String> names(Stream<Step> steps) {
+        return steps.map(step -> step.machine().name()).collect(Collectors.toSet());
     }
 
     /// @return the names of machines to reboot
-    private Set<String> upgradePackages(List<Step> steps, Map<String, BeltException> failed)
+    private Set<String> upgradePackages(List<Step> steps, Batch together)
             throws InterruptedException {
-        var reboots = new HashSet<String>();
-        List<Step> upgraded =
-                steps.stream().filter(step -> step.interrupts() && !step.leftStopped()).toList();
-        if (!scope.packages()) {
-            upgraded.stream()
-                    .filter(Step::reboot)
-                    .forEach(step -> reboots.add(step.machine().name()));
-            return reboots;
-        }
         SshClient ssh =
-                new ClusterSsh(clusterContext)
-                        .client(upgraded.stream().map(Step::machine).toList());
+                new ClusterSsh(clusterContext).client(steps.stream().map(Step::machine).toList());
         List<Fanout.Job<Boolean>> jobs =
-                upgraded.stream()
+                steps.stream()
                         .map(step ->
                                 new Fanout.Job<>(
                                         step.machine().name(), () -> upgradePackages(ssh, step)))
                         .toList();
+        var reboots = new HashSet<String>();
         for (Outcome<Boolean> outcome : new Fanout(clusterContext.limits().parallel()).run(jobs)) {
-            switch (outcome) {
-                case Outcome.Done<Boolean>(var name, var reboot) -> {
-                    if (reboot) {
-                        reboots.add(name);
-                    }
-                }
-                case Outcome.Failed<Boolean>(var name, var problem) -> failed.put(name, problem);
+            if (outcome instanceof Outcome.Failed<Boolean>(var name, var problem)) {
+                together.fail(name, problem);
+            } else if (outcome instanceof Outcome.Done<Boolean>(var name, var reboot) && reboot) {
+                reboots.add(name);
             }
         }
         return reboots;
@@ -150,69 +113,14 @@ public record NodeUpgrade(
         }
     }
 
-    /// Nodes that did not come back keep their label: running the command again continues them.
-    private void restore(List<NodeSummary> moved, Map<String, BeltException> failed)
-            throws InterruptedException {
-        if (moved.isEmpty()) {
-            return;
+    private void report(Batch ended) {
+        for (Machine machine : ended.machines(_ -> true)) {
+            ended.findProblem(machine.name())
+                    .ifPresentOrElse(
+                            problem ->
+                                    progress.failed(
+                                            machine.name(), String.valueOf(problem.getMessage())),
+                            () -> progress.done(machine.name(), "upgraded"));
         }
-        Apis apis = Apis.of(clusterContext);
-        var ready = new ArrayList<NodeSummary>();
-        for (NodeSummary node : moved) {
-            if (!failed.containsKey(node.hostname()) || isBack(apis, node)) {
-                ready.add(node);
-            }
-        }
-        new Evacuation(clusterContext, apis).end(ready);
-        sayDrained(moved.stream().filter(node -> !ready.contains(node)).toList());
-    }
-
-    /// The leader calls a restarting node ready for two minutes, so its own API is asked too.
-    private boolean isBack(Apis apis, NodeSummary node) throws InterruptedException {
-        List<Machine> machine =
-                clusterContext.cluster().inventory().machines().stream()
-                        .filter(each -> each.name().equals(node.hostname()))
-                        .toList();
-        return apis.manager().client().requireNode(node.id()).ready()
-                && !apis.answering(machine).isEmpty();
-    }
-
-    /// Nodes get no tasks until somebody continues them.
-    private void sayDrained(List<NodeSummary> nodes) {
-        if (nodes.isEmpty()) {
-            return;
-        }
-        List<String> names = nodes.stream().map(NodeSummary::hostname).toList();
-        clusterContext
-                .out()
-                .warn(
-                        String.join(", ", names)
-                                + (names.size() == 1 ? " is" : " are")
-                                + " drained for now: the same command continues; belt node upgrade "
-                                + String.join(" ", names)
-                                + " alone lets tasks come back");
-    }
-
-    private List<Machine> machines(List<Step> steps, Set<String> names) {
-        return steps.stream()
-                .map(Step::machine)
-                .filter(machine -> names.contains(machine.name()))
-                .toList();
-    }
-
-    private List<Outcome<Machine>> outcomes(List<Step> steps, Map<String, BeltException> failed) {
-        var outcomes = new ArrayList<Outcome<Machine>>();
-        for (Step step : steps) {
-            String name = step.machine().name();
-            BeltException problem = failed.get(name);
-            if (problem == null) {
-                progress.done(name, "upgraded");
-                outcomes.add(new Outcome.Done<>(name, step.machine()));
-            } else {
-                progress.failed(name, String.valueOf(problem.getMessage()));
-                outcomes.add(new Outcome.Failed<>(name, problem));
-            }
-        }
-        return outcomes;
     }
 }

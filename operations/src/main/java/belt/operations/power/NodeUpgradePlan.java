@@ -6,6 +6,7 @@ import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.NodeLabels;
 import belt.operations.plan.PlannedChange;
 import belt.operations.power.PackageUpgrades.Newer;
 import belt.operations.relocation.Forecast;
@@ -64,7 +65,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
 
         /// Whether an earlier upgrade did not see its beltd come back.
         private boolean restarting() {
-            return node.spec().textMap("Labels").containsKey(RecoveryWaiter.RESTARTING);
+            return node.spec().textMap("Labels").containsKey(NodeLabels.RESTARTING);
         }
 
         private boolean isNeeded() {

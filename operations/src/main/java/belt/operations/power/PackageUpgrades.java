@@ -5,9 +5,12 @@ import belt.operations.cluster.MachineProblem;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
+import belt.provision.system.PackageManager;
 import belt.provision.system.Proxy;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.stream.Collectors;
 
 /// What the package source of a machine has newer than the machine, and upgrading to it: the engine, or the whole system
 /// with its kernel.
@@ -27,13 +30,14 @@ public final class PackageUpgrades {
 
     private static final String SYSTEM =
             Proxy.EXPORT
+                    + PackageManager.APT_GET
+                    + "manager=$("
+                    + PackageManager.search()
+                    + ")\n"
                     + """
-                    export LC_ALL=C DEBIAN_FRONTEND=noninteractive
-                    manager=
-                    for m in apt-get zypper dnf yum apk pacman; do command -v $m >/dev/null && { manager=$m; break; }; done
+                    export LC_ALL=C
                     [ -n "$manager" ] || { echo "this system has none of apt-get, zypper, dnf, yum, apk and pacman" >&2; exit 1; }
                     export ZYPP_LOCK_TIMEOUT=600
-                    get() { apt-get -q -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold "$@"; }
                     finish_interrupted() { dpkg --force-confold --configure -a >/dev/null 2>&1 || :; }
                     installed() { # prints those of the packages that are, each with its version
                         for p; do
@@ -128,16 +132,9 @@ public final class PackageUpgrades {
             """;
 
     private static final String ALL =
-            """
-            set -e
-            case $manager in
-                apt-get) finish_interrupted; get update; get upgrade -y --with-new-pkgs ;;
-                zypper) zypper -n update ;;
-                dnf | yum) $manager $release upgrade -y ;;
-                apk) apk upgrade -U ;;
-                pacman) pacman -Syu --noconfirm ;;
-            esac
-            """;
+            Arrays.stream(PackageManager.values())
+                    .map(each -> each.program() + ")\n" + upgradeAll(each) + "\n;;\n")
+                    .collect(Collectors.joining("", "set -e\ncase $manager in\n", "esac\n"));
 
     private static final String RESTART =
             """
@@ -208,5 +205,14 @@ public final class PackageUpgrades {
                             session.target().node() + ": " + what + ": " + result.describe())
                     .withDetail(String.join("\n", result.lastLines(3)));
         }
+    }
+
+    private static String upgradeAll(PackageManager manager) {
+        return switch (manager) {
+            case APT -> "finish_interrupted\n" + manager.refresh() + manager.upgrade(false);
+            case DNF, YUM -> manager.upgrade(false) + " $release";
+            case ZYPPER -> manager.upgrade(false);
+            case APK, PACMAN -> manager.refresh() + "\n" + manager.upgrade(false);
+        };
     }
 }

@@ -10,6 +10,7 @@ import belt.core.RandomId;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.NodeLabels;
 import belt.operations.cluster.OperateProblem;
 import belt.operations.node.NodeProvisioning;
 import belt.provider.Machine;
@@ -30,9 +31,6 @@ import java.util.stream.Collectors;
 /// @param upgrades whether nodes get this belt's beltd; otherwise they keep theirs
 record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean upgrades) {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-
-    /// The node label that makes the leader wait longer for heartbeats.
-    static final String RESTARTING = "belt.restarting";
 
     /// Provisions machines again, so that their daemons receive what the provider changed (addresses).
     ///
@@ -100,9 +98,9 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean 
     /// replace their tasks if the start is slow.
     Map<String, BeltException> keepingTasks(List<Machine> machines) throws InterruptedException {
         String restart = RandomId.next();
-        label(machines, spec -> spec.put(restart, "Labels", RESTARTING));
+        label(machines, spec -> spec.put(restart, "Labels", NodeLabels.RESTARTING));
         Map<String, BeltException> failed = asMembers(machines);
-        label(machines, spec -> spec.remove("Labels", RESTARTING));
+        label(machines, spec -> spec.remove("Labels", NodeLabels.RESTARTING));
         return failed;
     }
 
@@ -124,7 +122,11 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean 
         } catch (BeltException e) {
             clusterContext
                     .out()
-                    .detail("label " + RESTARTING + " was not changed: " + e.getMessage());
+                    .detail(
+                            "label "
+                                    + NodeLabels.RESTARTING
+                                    + " was not changed: "
+                                    + e.getMessage());
         }
     }
 

@@ -1,16 +1,11 @@
 package belt.operations.power;
 
-import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.provider.Machine;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /// Provisions nodes again while the cluster works: workers together, managers sequentially, each when the previous one
 /// is ready again.
@@ -20,31 +15,12 @@ import org.jspecify.annotations.Nullable;
 public record RollingNodeUpdate(ClusterContext clusterContext, Progress progress) {
     /// @return one outcome a machine, except for those not tried because the previous one did not come back
     public List<Outcome<Machine>> run(List<Machine> machines) throws InterruptedException {
-        var back = new RecoveryWaiter(clusterContext, progress, true);
-        Set<String> members = back.members();
-        List<List<Machine>> groups =
-                Managers.of(clusterContext.invocation(), clusterContext.cluster())
-                        .inTurn(machines, Machine::name);
-        return new RollingBatches(clusterContext, progress)
-                .run(groups, group -> together(back, group, members));
-    }
-
-    private static List<Outcome<Machine>> together(
-            RecoveryWaiter back, List<Machine> machines, Set<String> members)
-            throws InterruptedException {
-        var nodes = new ArrayList<Machine>();
-        var others = new ArrayList<Machine>();
-        machines.forEach(each -> (members.contains(each.name()) ? nodes : others).add(each));
-        Map<String, BeltException> failed = new HashMap<>(back.asNodes(others));
-        failed.putAll(back.keepingTasks(nodes));
-        return machines.stream()
-                .map(machine -> outcome(machine, failed.get(machine.name())))
-                .toList();
-    }
-
-    private static Outcome<Machine> outcome(Machine machine, @Nullable BeltException problem) {
-        return problem == null
-                ? new Outcome.Done<>(machine.name(), machine)
-                : new Outcome.Failed<>(machine.name(), problem);
+        Set<String> members = new RecoveryWaiter(clusterContext, progress, true).members();
+        var steps = new MachineSteps(clusterContext, progress);
+        return new RollingOperation(clusterContext, progress)
+                .run(
+                        Managers.of(clusterContext).inTurn(machines, Machine::name),
+                        each -> each,
+                        _ -> List.of(steps.updateDaemon(each -> members.contains(each.name()))));
     }
 }

@@ -1,7 +1,7 @@
 package belt.operations.up;
 
 import belt.operations.file.ClusterFile;
-import belt.operations.join.NodeReplacement;
+import belt.operations.power.NodeReplacement;
 import java.util.List;
 import java.util.Optional;
 

@@ -58,7 +58,7 @@ public record UpRisks(Relocation relocation, Optional<String> quorumLoss) {
         if (removed.isEmpty()) {
             return NONE;
         }
-        Managers managers = Managers.of(clusterContext.invocation(), clusterContext.cluster());
+        Managers managers = Managers.of(clusterContext);
         return new UpRisks(
                 new Outage(clusterContext, managers, removed).ofRemoval(),
                 managers.lossWithout(removed));

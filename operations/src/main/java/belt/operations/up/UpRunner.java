@@ -3,6 +3,7 @@ package belt.operations.up;
 import belt.core.BeltException;
 import belt.core.NameRanges;
 import belt.operations.Progress;
+import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.MachineLabels;
 import belt.operations.cluster.Nodes;
@@ -14,6 +15,7 @@ import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
 import belt.operations.node.NodeBundles;
 import belt.operations.node.NodeProvisioning;
+import belt.operations.power.Evacuation;
 import belt.operations.power.NodeCleanup;
 import belt.operations.power.RollingNodeUpdate;
 import belt.provider.Machine;
@@ -168,7 +170,7 @@ public final class UpRunner {
             case UpStep.RemoveService(var id, _) -> changes.removeService(id);
             case UpStep.RemoveNode(var name, var id, var manager) -> {
                 progress.state(name, "leaving the cluster");
-                changes.nodes().removeNode(id, manager);
+                new Evacuation(clusterContext, Apis.of(clusterContext)).remove(id, manager);
             }
             case UpStep.RemoveMachines(var names) -> {
                 progress.expect(names.size());

@@ -234,7 +234,8 @@ public enum PackageManager {
         return packages.stream().map(each -> quote(each)).collect(Collectors.joining(" "));
     }
 
-    private static final String APT_GET =
+    /// Defines the shell function `get`: apt-get, which waits for its lock and keeps changed configuration files.
+    public static final String APT_GET =
             """
             export DEBIAN_FRONTEND=noninteractive
             get() {

@@ -1,5 +1,7 @@
 package belt.cli.command.monitor;
 
+import belt.client.ClusterClient;
+import belt.operations.monitor.PushAddress;
 import belt.cli.command.Call;
 import belt.cli.command.Execution;
 import belt.operations.api.Apis;
@@ -39,9 +41,8 @@ record MonitorChange(StackPlan plan, Optional<String> push, List<RuleChange> rul
                     }
                     new StackRun(call.invocation(), apis).run(plan);
                     if (push.isPresent()) {
-                        apis.changes(apis.manager().client())
-                                .setClusterLabel(MonitorStack.PUSH_LABEL, push.get());
-                    }
+                        ClusterClient manager = apis.manager().client(); new PushAddress(manager).set(apis.changes(manager), push.get());
+}
                     then.run();
                 });
     }

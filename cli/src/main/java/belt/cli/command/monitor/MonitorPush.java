@@ -1,5 +1,6 @@
 package belt.cli.command.monitor;
 
+import belt.operations.monitor.PushAddress;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
@@ -35,26 +36,26 @@ final class MonitorPush implements Command {
                 .example("belt monitor push off", "no longer")
                 .note(
                         "The leader sends them, in the line protocol, also to Telegraf. A user and a password can be in the"
-                                + " URL (u=, p=); whoever may use the cluster's API can read them.");
+                                + " URL (u=, p=); the cluster keeps such a URL as a secret.");
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
         Apis apis = call.apis();
         ClusterClient client = apis.manager().client();
-        String now = client.cluster().text("Spec", "Labels", MonitorStack.PUSH_LABEL);
+        var address = new PushAddress(client); String now = address.shown();
         if (call.arguments().isEmpty()) {
             call.out().answer(result(call, now), shown(now));
             return Exit.DONE;
         }
         String word = call.argument(0);
         String url = word.equals(OFF) ? "" : checked(word);
-        return Execution.of(call, planned(call, url.equals(now) ? Action.KEEP : Action.UPDATE, url))
+        boolean same = !PushAddress.hasPassword(url) && address.isLike(url); return Execution.of(call, planned(call, same ? Action.KEEP : Action.UPDATE, url))
                 .run(() -> {
-                    if (url.equals(now)) {
+                    if (same) {
                         call.out().say("nothing to do");
                     } else {
-                        apis.changes(client).setClusterLabel(MonitorStack.PUSH_LABEL, url);
+                        address.set(apis.changes(client), url);
                     }
                     call.out().answer(result(call, url));
                 });

@@ -1,5 +1,7 @@
 package belt.control.push;
 
+import belt.model.FileKind;
+import belt.pki.DataKey;
 import belt.core.Backoff;
 import belt.model.Cluster;
 import belt.store.Store;
@@ -19,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /// Sends the cluster's metrics to the address in the cluster's label {@link #LABEL}, if it has one. Runs on the leader
 /// only. Nothing is kept for a receiver that is away: it is tried less and less often.
 public final class InfluxPush implements AutoCloseable {
-    /// `http://host:8086/write?db=telegraf`.
+    /// `http://host:8086/write?db=telegraf`. Behind a `#` it may name a secret that has the address with its password.
     public static final String LABEL = "belt.influx-url";
 
     private static final Logger LOG = LoggerFactory.getLogger(InfluxPush.class);
@@ -80,9 +82,13 @@ public final class InfluxPush implements AutoCloseable {
     }
 
     private static String url(View view) {
-        Cluster cluster = view.cluster();
-        return cluster == null ? "" : cluster.spec().labels().getOrDefault(LABEL, "");
-    }
+Cluster cluster = view.cluster();
+ if (cluster == null) { return ""; }
+ String label = cluster.spec().labels().getOrDefault(LABEL, "");
+ int mark = label.lastIndexOf('#');
+ return mark < 0 ? label : view.fileByName(FileKind.SECRET, label.substring(mark + 1))
+    .map(file -> new String(DataKey.of(cluster.dataKey()).open(file.sealed(), file.id()).toArray(), StandardCharsets.UTF_8)).orElse(label);
+}
 
     private boolean settled(String problem) {
         if (!problem.equals(trouble)) {

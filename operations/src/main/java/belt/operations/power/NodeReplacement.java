@@ -1,15 +1,18 @@
-package belt.operations.join;
+package belt.operations.power;
 
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.core.Outcome;
 import belt.core.ShellWords;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.api.SwarmProblem;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.NodeLabels;
 import belt.operations.cluster.Nodes;
 import belt.operations.cluster.OperateProblem;
+import belt.operations.join.JoinProblem;
+import belt.operations.join.Joiner;
+import belt.operations.join.NodeChanges;
 import belt.operations.machine.OutcomeSummary;
 import belt.operations.relocation.Forecast;
 import belt.operations.relocation.Relocation;
@@ -18,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /// Puts a machine in the place of a node: it joins with the node's labels and role, then the node's tasks move and the node
 /// leaves. Each step may be repeated, so that a second run finishes an interrupted one, wherever it ended.
@@ -26,30 +28,20 @@ import java.util.Set;
 /// @param clusterContext the cluster
 /// @param progress shows how far it is
 public record NodeReplacement(ClusterContext clusterContext, Progress progress) {
-    /// On the new node until the old one has left.
-    private static final String REPLACES = "belt.replaces";
-
-    /// On the old node, from before the new one joins: names the new one.
-    private static final String REPLACED_BY = "belt.replaced-by";
-
-    /// On the new node from then on: the names of the nodes whose place it has, with commas between them.
-    private static final String REPLACED = "belt.replaced";
-
-    /// What belongs to an operation on the old node, and not to its place.
-    private static final Set<String> OF_OPERATIONS =
-            Set.of(REPLACED_BY, "belt.upgrading", "belt.evacuated", "belt.restarting");
 
     /// Whether a replacement, a drain or an upgrade of a node has begun and not ended.
     public static boolean isWorkedOn(NodeSummary node) {
         return node.spec().textMap("Labels").keySet().stream()
-                .anyMatch(label -> label.equals(REPLACES) || OF_OPERATIONS.contains(label));
+                .anyMatch(label ->
+                        label.equals(NodeLabels.REPLACES)
+                                || NodeLabels.OF_OPERATIONS.contains(label));
     }
 
     /// The names of the nodes whose place a node has taken.
     ///
     /// @param labels the node's
     public static List<String> replacedBy(Map<String, String> labels) {
-        String names = labels.getOrDefault(REPLACED, "");
+        String names = labels.getOrDefault(NodeLabels.REPLACED, "");
         return names.isEmpty() ? List.of() : List.of(names.split(","));
     }
 
@@ -62,7 +54,8 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
                 .filter(node -> node.hostname().equals(next.name()))
                 .map(node -> node.spec().textMap("Labels"))
                 .anyMatch(labels ->
-                        old.equals(labels.get(REPLACES)) || replacedBy(labels).contains(old));
+                        old.equals(labels.get(NodeLabels.REPLACES))
+                                || replacedBy(labels).contains(old));
     }
 
     /// Refuses a machine that serves the cluster already: it would be one node fewer. One that an interrupted replacement
@@ -71,13 +64,15 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     /// @throws BeltException.Conflict if it does
     public static void requireFree(ClusterContext clusterContext, NodeSummary old, Machine next)
             throws InterruptedException {
-        boolean begun = next.name().equals(old.spec().textMap("Labels").get(REPLACED_BY));
+        boolean begun =
+                next.name().equals(old.spec().textMap("Labels").get(NodeLabels.REPLACED_BY));
         boolean serves =
                 !begun
                         && Apis.of(clusterContext).manager().client().nodes().stream()
                                 .filter(node -> node.hostname().equals(next.name()) && node.ready())
                                 .map(node -> node.spec().textMap("Labels"))
-                                .anyMatch(labels -> !old.hostname().equals(labels.get(REPLACES)));
+                                .anyMatch(labels ->
+                                        !old.hostname().equals(labels.get(NodeLabels.REPLACES)));
         if (serves) {
             throw new BeltException.Conflict(
                             SwarmProblem.OTHER_CLUSTER,
@@ -140,23 +135,45 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     public void run(NodeSummary old, Machine next) throws InterruptedException {
         Apis apis = Apis.of(clusterContext);
         var nodes = new NodeChanges(clusterContext, apis);
-        nodes.changeLabels(old.hostname(), labels -> with(labels, REPLACED_BY, next.name()));
+        Map<String, String> place =
+                NodeLabels.without(
+                        NodeLabels.with(
+                                old.spec().textMap("Labels"), NodeLabels.REPLACES, old.hostname()),
+                        NodeLabels.OF_OPERATIONS);
+        RollingOperation.Step promote =
+                _ -> {
+                    progress.state(next.name(), "promoting");
+                    nodes.setRole(requireMember(nodes, next).id(), true);
+                };
+        RollingOperation.run(
+                new Batch(List.of(next)),
+                List.of(
+                        _ ->
+                                nodes.changeLabels(
+                                        old.hostname(),
+                                        labels ->
+                                                NodeLabels.with(
+                                                        labels,
+                                                        NodeLabels.REPLACED_BY,
+                                                        next.name())),
+                        _ -> join(apis, next),
+                        _ -> nodes.changeLabels(next.name(), present -> merged(place, present)),
+                        promote.onlyIf(old.manager()),
+                        new MachineSteps(clusterContext, progress)
+                                .done("is a " + old.role(), _ -> true),
+                        _ -> {
+                            progress.state(old.hostname(), "moving its tasks");
+                            new Evacuation(clusterContext, apis).remove(old.id(), old.manager());
+                        },
+                        _ -> finish(apis, nodes, old.hostname(), next)));
+    }
+
+    private void join(Apis apis, Machine next) throws InterruptedException {
         progress.state(next.name(), "joining");
-        List<Outcome<String>> joined =
+        OutcomeSummary.require(
                 Joiner.join(
-                        clusterContext, apis.manager().machine(), List.of(next), false, _ -> {});
-        OutcomeSummary.require(joined, "did not join");
-        Map<String, String> place = with(old.spec().textMap("Labels"), REPLACES, old.hostname());
-        place.keySet().removeAll(OF_OPERATIONS);
-        nodes.changeLabels(next.name(), present -> merged(place, present));
-        if (old.manager()) {
-            progress.state(next.name(), "promoting");
-            nodes.setRole(requireMember(nodes, next).id(), true);
-        }
-        progress.done(next.name(), "is a " + old.role());
-        progress.state(old.hostname(), "moving its tasks");
-        nodes.removeNode(old.id(), old.manager());
-        finish(apis, nodes, old.hostname(), next);
+                        clusterContext, apis.manager().machine(), List.of(next), false, _ -> {}),
+                "did not join");
     }
 
     /// Does what is left after the old node was taken out of the cluster.
@@ -172,7 +189,8 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
         boolean replaces =
                 nodes.list().stream()
                         .filter(node -> node.hostname().equals(next.name()))
-                        .anyMatch(node -> old.equals(node.spec().textMap("Labels").get(REPLACES)));
+                        .anyMatch(node ->
+                                old.equals(node.spec().textMap("Labels").get(NodeLabels.REPLACES)));
         if (replaces) { // else the old machine may be in another cluster by now
             leave(apis, old);
             nodes.changeLabels(next.name(), labels -> inPlace(labels, old));
@@ -180,17 +198,12 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
         progress.done(old, "left the cluster");
     }
 
-    private static Map<String, String> with(Map<String, String> labels, String key, String value) {
-        var more = new LinkedHashMap<>(labels);
-        more.put(key, value);
-        return more;
-    }
-
     private static Map<String, String> inPlace(Map<String, String> labels, String old) {
         var names = new LinkedHashSet<>(replacedBy(labels));
         names.add(old);
-        Map<String, String> changed = with(labels, REPLACED, String.join(",", names));
-        changed.remove(REPLACES);
+        Map<String, String> changed =
+                NodeLabels.with(labels, NodeLabels.REPLACED, String.join(",", names));
+        changed.remove(NodeLabels.REPLACES);
         return changed;
     }
 
