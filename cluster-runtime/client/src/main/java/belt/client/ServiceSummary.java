@@ -37,7 +37,7 @@ public record ServiceSummary(
                 service.number("Version", "Index"),
                 service.text("Spec", "Name"),
                 mode(service),
-                service.text("Spec", "TaskTemplate", "ContainerSpec", "Image"),
+                new ServiceDocument(service.object("Spec")).image(),
                 service.number("ServiceStatus", "RunningTasks"),
                 counted
                         ? service.number("ServiceStatus", "DesiredTasks")
@@ -103,7 +103,7 @@ public record ServiceSummary(
 
     /// Whether its tasks are plain processes.
     public boolean exec() {
-        return document.text("Spec", "TaskTemplate", "Runtime").equals(ServiceDraft.EXEC);
+        return new ServiceDocument(spec()).exec();
     }
 
     /// The state of the last update: `updating`, `paused`, `completed`, `rollback_…`; empty if there was none.

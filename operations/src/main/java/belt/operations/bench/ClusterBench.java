@@ -2,7 +2,7 @@ package belt.operations.bench;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.client.ServiceDraft;
+import belt.client.ServiceDocument;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.RandomId;
@@ -19,7 +19,6 @@ import belt.provision.ssh.SshSession;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -138,23 +137,10 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
         long count = Math.min(MAX_TASKS, (long) TASKS_A_NODE * nodes.size());
         progress.state("start", count + " idle processes");
         String name = "belt-bench-" + RandomId.next().substring(0, 6);
-        var draft =
-                new ServiceDraft(
-                        name,
-                        Map.of(),
-                        true,
-                        "",
-                        List.of("sleep", "3600"),
-                        List.of(),
-                        List.of(),
-                        false,
-                        count,
-                        List.of(),
-                        0,
-                        0);
+        var draft = ServiceDocument.ofProcess(name, List.of("sleep", "3600")).withReplicas(count);
         ClusterClient client = apis.manager().client();
         long begun = System.nanoTime();
-        apis.changes(client).createService(draft.spec());
+        apis.changes(client).createService(draft.json());
         try {
             boolean started =
                     Deadline.in(clusterContext.limits().timeout())

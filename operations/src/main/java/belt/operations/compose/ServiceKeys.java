@@ -176,7 +176,7 @@ final class ServiceKeys {
                             "format",
                             Shape.oneOf("raw")));
 
-    private static final Map<String, Shape> USED =
+    static final Map<String, Shape> USED =
             Map.ofEntries(
                     entry("image", ServiceKeys::image),
                     entry("command", Shape.WORDS),

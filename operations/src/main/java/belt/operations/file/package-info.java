@@ -1,4 +1,4 @@
-/// The contents of a cluster file and of a compose file as data.
+/// What the readers of cluster files and compose files share.
 @NullMarked
 package belt.operations.file;
 

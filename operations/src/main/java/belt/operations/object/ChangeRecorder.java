@@ -4,7 +4,9 @@ import belt.client.ClusterClient;
 import belt.client.HistoryEntry;
 import belt.client.JsonObject;
 import belt.client.NetworkSummary;
+import belt.client.ServiceField;
 import belt.core.BeltException;
+import belt.operations.stack.Reconciler;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +14,7 @@ import java.util.stream.Collectors;
 
 /// Collects what people changed in a cluster, each object as the latest of the changes left it.
 public final class ChangeRecorder {
-    private static final String[] CONTAINER = {"TaskTemplate", "ContainerSpec"};
+    private static final String[] CONTAINER = ServiceField.container();
 
     private ChangeRecorder() {}
 
@@ -60,17 +62,17 @@ public final class ChangeRecorder {
         }
         // those with which belt up knows what it made
         Map<String, String> labels = new LinkedHashMap<>(spec.textMap("Labels"));
-        labels.keySet().removeIf(each -> each.startsWith("belt.yaml."));
+        labels.keySet().removeIf(each -> each.startsWith(Reconciler.MARKS));
         portable.put(labels, "Labels");
         if (kind.equals("service")) {
-            List<JsonObject> networks = portable.objects("TaskTemplate", "Networks");
+            List<JsonObject> networks = portable.objects(ServiceField.NETWORKS.path());
             networks.forEach(network ->
                     network.put(
                             networkNames.getOrDefault(
                                     network.text("Target"), network.text("Target")),
                             "Target"));
             if (!networks.isEmpty()) {
-                portable.put(networks, "TaskTemplate", "Networks");
+                portable.put(networks, ServiceField.NETWORKS.path());
             }
             for (String member : List.of("Secret", "Config")) {
                 List<JsonObject> files = portable.objects(CONTAINER[0], CONTAINER[1], member + "s");

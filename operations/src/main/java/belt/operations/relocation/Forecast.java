@@ -3,6 +3,7 @@ package belt.operations.relocation;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
+import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import java.util.ArrayDeque;
@@ -221,9 +222,7 @@ public final class Forecast {
             List<PlannedNode> open) {
         Placement placement = scheduling.of(service.id());
         if (service.mode().equals("replicated")
-                && service.spec()
-                        .text("TaskTemplate", "RestartPolicy", "Condition")
-                        .equals("none")) {
+                && service.spec().text(ServiceField.RESTART.path("Condition")).equals("none")) {
             strand(service, own, from, "its restart condition is none");
             return;
         }
@@ -281,7 +280,7 @@ public final class Forecast {
                     && nodes.values().stream()
                             .noneMatch(
                                     other -> other.present() != null && placement.allows(other))) {
-                LocalMount.in(service.spec().object("TaskTemplate"))
+                LocalMount.in(service.spec().object(ServiceField.task()))
                         .forEach(mount ->
                                 data.add(new Relocation.Data(mount, service.name(), node.name())));
             }

@@ -2,6 +2,7 @@ package belt.operations.relocation;
 
 import belt.client.JsonObject;
 import belt.client.PublishedPort;
+import belt.client.ServiceField;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,13 +22,13 @@ record Placement(
     /// @param spec a service's
     static Placement of(JsonObject spec) {
         return new Placement(
-                spec.texts("TaskTemplate", "Placement", "Constraints"),
-                amounts(spec.object("TaskTemplate", "Resources", "Reservations")),
+                spec.texts(ServiceField.CONSTRAINTS.path()),
+                amounts(spec.object(ServiceField.RESERVATIONS.path())),
                 PublishedPort.in(spec).stream()
                         .filter(port -> port.host() && port.published() != 0)
                         .map(PublishedPort::key)
                         .toList(),
-                spec.number("TaskTemplate", "Placement", "MaxReplicas"));
+                spec.number(ServiceField.MAX_REPLICAS.path()));
     }
 
     /// The API's resources by the names that messages use.

@@ -2,6 +2,7 @@ package belt.operations.service;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
@@ -187,10 +188,8 @@ public final class Convergence {
     }
 
     private static Duration restartDelay(ServiceSummary service) {
-        String[] path = {"Spec", "TaskTemplate", "RestartPolicy", "Delay"};
-        return service.document().has(path)
-                ? Duration.ofNanos(service.document().number(path))
-                : MONITOR;
+        String[] path = ServiceField.RESTART.path("Delay");
+        return service.spec().has(path) ? Duration.ofNanos(service.spec().number(path)) : MONITOR;
     }
 
     private static boolean updating(ServiceSummary service) {

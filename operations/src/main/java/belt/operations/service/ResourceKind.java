@@ -3,6 +3,7 @@ package belt.operations.service;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.NetworkSummary;
+import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.core.BeltException;
@@ -98,9 +99,7 @@ public enum ResourceKind {
 
     /// Where a service's spec lists those that it uses.
     public String[] path() {
-        return this == NETWORK
-                ? new String[] {"TaskTemplate", list}
-                : new String[] {"TaskTemplate", "ContainerSpec", list};
+        return this == NETWORK ? ServiceField.task(list) : ServiceField.container(list);
     }
 
     /// The names of the services that use it.

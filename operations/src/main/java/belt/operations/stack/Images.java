@@ -2,6 +2,7 @@ package belt.operations.stack;
 
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
+import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Fanout;
@@ -29,8 +30,8 @@ public final class Images {
     }
 
     private static final int MAX_PARALLEL = 8;
-    private static final String[] IMAGE = {"TaskTemplate", "ContainerSpec", "Image"};
-    private static final String[] PLATFORMS = {"TaskTemplate", "Placement", "Platforms"};
+    private static final String[] IMAGE = ServiceField.IMAGE.path();
+    private static final String[] PLATFORMS = ServiceField.PLATFORMS.path();
 
     private final Invocation invocation;
     private final ClusterClient manager;

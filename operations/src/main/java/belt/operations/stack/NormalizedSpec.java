@@ -1,6 +1,8 @@
 package belt.operations.stack;
 
 import belt.client.JsonObject;
+import belt.client.ServiceDocument;
+import belt.client.ServiceField;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// A service's spec, independent of the client that wrote it: without members that only spell out a default, and
 /// without what the cluster or the client adds by itself. Two specs with the same normalized form run the same tasks.
 final class NormalizedSpec {
-    private static final String[] CONTAINER = {"TaskTemplate", "ContainerSpec"};
 
     /// Keys below these members are the operator's own, and an empty text is a value there.
     private static final Set<String> OPERATORS = Set.of("Labels", "Options", "Sysctls");
@@ -24,12 +25,12 @@ final class NormalizedSpec {
 
     /// @param networks names of networks by their id: the cluster stores ids where clients send names
     static JsonObject of(JsonObject spec, Map<String, String> networks) {
-        JsonObject plain = copy(spec);
-        plain.remove("TaskTemplate", "ForceUpdate");
-        plain.remove("TaskTemplate", "Placement", "Platforms");
-        usual(plain, "container", "TaskTemplate", "Runtime");
-        usual(plain, "any", "TaskTemplate", "RestartPolicy", "Condition");
-        usual(plain, "default", CONTAINER[0], CONTAINER[1], "Isolation");
+        JsonObject plain = copy(new ServiceDocument(spec).withNetworkNames(networks).json());
+        plain.remove(ServiceField.FORCE_UPDATE.path());
+        plain.remove(ServiceField.PLATFORMS.path());
+        usual(plain, "container", ServiceField.RUNTIME.path());
+        usual(plain, "any", ServiceField.RESTART.path("Condition"));
+        usual(plain, "default", ServiceField.ISOLATION.path());
         usual(plain, "vip", "EndpointSpec", "Mode");
         for (String rolling : List.of("UpdateConfig", "RollbackConfig")) {
             usual(plain, "pause", rolling, "FailureAction");
@@ -39,7 +40,7 @@ final class NormalizedSpec {
             }
         }
         mode(plain);
-        networks(plain, networks);
+        networks(plain);
         ports(plain);
         files(plain, "Secrets", "SecretID");
         files(plain, "Configs", "ConfigID");
@@ -76,15 +77,10 @@ final class NormalizedSpec {
         return mode.has(path) ? Long.toString(mode.number(path)) : "1";
     }
 
-    private static void networks(JsonObject spec, Map<String, String> names) {
-        List<JsonObject> networks = spec.objects("TaskTemplate", "Networks");
-        networks.forEach(network ->
-                network.put(
-                        names.getOrDefault(network.text("Target"), network.text("Target")),
-                        "Target"));
-        var sorted = new ArrayList<>(networks);
+    private static void networks(JsonObject spec) {
+        var sorted = new ArrayList<>(spec.objects(ServiceField.NETWORKS.path()));
         sorted.sort(Comparator.comparing(network -> network.text("Target")));
-        spec.put(sorted, "TaskTemplate", "Networks");
+        spec.put(sorted, ServiceField.NETWORKS.path());
     }
 
     private static void ports(JsonObject spec) {
@@ -99,15 +95,15 @@ final class NormalizedSpec {
 
     /// Compared by name: the id is the same as long as the name is.
     private static void files(JsonObject spec, String member, String id) {
-        List<JsonObject> files = spec.objects(CONTAINER[0], CONTAINER[1], member);
+        List<JsonObject> files = spec.objects(ServiceField.container(member));
         files.forEach(file -> file.remove(id));
-        spec.put(files, CONTAINER[0], CONTAINER[1], member);
+        spec.put(files, ServiceField.container(member));
     }
 
     /// Labels that `belt up` keeps there are no part of a service.
     private static void labels(JsonObject spec) {
         Map<String, String> labels = spec.textMap("Labels");
-        labels.keySet().removeIf(name -> name.startsWith("belt.yaml."));
+        labels.keySet().removeIf(name -> name.startsWith(Reconciler.MARKS));
         spec.put(labels, "Labels");
     }
 

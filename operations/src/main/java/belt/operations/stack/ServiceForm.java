@@ -3,6 +3,7 @@ package belt.operations.stack;
 import static belt.operations.stack.StackSpec.copy;
 
 import belt.client.JsonObject;
+import belt.client.ServiceField;
 import belt.core.ByteSize;
 import belt.core.Durations;
 import belt.operations.file.Compose;
@@ -16,7 +17,7 @@ import java.util.Set;
 /// A service of a compose file as the API takes it, member for member what the docker client makes of it: a difference would
 /// replace its tasks whenever the other tool deploys.
 ///
-/// @param stack the stack's name
+/// @param stack the stack's name; empty for a service of `belt.yaml`
 /// @param key the service's name in the file
 /// @param service its long form
 /// @param compose what is defined around it
@@ -33,16 +34,18 @@ record ServiceForm(String stack, String key, JsonObject service, Compose compose
     JsonObject spec() {
         JsonObject deploy = service.object("deploy");
         Map<String, String> labels = StackSpec.labelled(stack, deploy.textMap("labels"));
-        labels.put(StackSpec.IMAGE_LABEL, service.text("image"));
+        if (!stack.isEmpty()) {
+            labels.put(StackSpec.IMAGE_LABEL, service.text("image"));
+        }
         var spec =
                 JsonObject.empty()
                         .put(StackSpec.scoped(stack, key), "Name")
                         .put(labels, "Labels")
-                        .put(new ContainerForm(this).spec(), "TaskTemplate", "ContainerSpec")
-                        .put(resources(deploy.object("resources")), "TaskTemplate", "Resources")
-                        .put(placement(deploy.object("placement")), "TaskTemplate", "Placement")
-                        .put(networks(), "TaskTemplate", "Networks")
-                        .put(0L, "TaskTemplate", "ForceUpdate")
+                        .put(new ContainerForm(this).spec(), ServiceField.container())
+                        .put(resources(deploy.object("resources")), ServiceField.task("Resources"))
+                        .put(placement(deploy.object("placement")), ServiceField.task("Placement"))
+                        .put(networks(), ServiceField.NETWORKS.path())
+                        .put(0L, ServiceField.FORCE_UPDATE.path())
                         .put(mode(deploy), "Mode")
                         .put(endpoint(deploy), "EndpointSpec");
         restart(deploy, spec);
@@ -52,7 +55,7 @@ record ServiceForm(String stack, String key, JsonObject service, Compose compose
             if (service.has("logging", "options")) {
                 driver.put(service.textMap("logging", "options"), "Options");
             }
-            spec.put(driver, "TaskTemplate", "LogDriver");
+            spec.put(driver, ServiceField.LOG_DRIVER.path());
         }
         rolling(deploy, "update_config", spec, "UpdateConfig");
         rolling(deploy, "rollback_config", spec, "RollbackConfig");
@@ -135,7 +138,9 @@ record ServiceForm(String stack, String key, JsonObject service, Compose compose
     private List<JsonObject> networks() {
         JsonObject own = service.object("networks");
         Set<String> keys =
-                own.members().isEmpty() ? Set.of(StackSpec.DEFAULT) : own.members().keySet();
+                own.members().isEmpty() && !stack.isEmpty()
+                        ? Set.of(StackSpec.DEFAULT)
+                        : own.members().keySet();
         var networks = new ArrayList<JsonObject>();
         for (String network : keys) {
             String target = StackSpec.named(stack, network, compose, "networks");
@@ -158,7 +163,7 @@ record ServiceForm(String stack, String key, JsonObject service, Compose compose
 
     /// What `deploy` says, else what the older `restart` does.
     private void restart(JsonObject deploy, JsonObject spec) {
-        String[] path = {"TaskTemplate", "RestartPolicy"};
+        String[] path = ServiceField.RESTART.path();
         if (deploy.has("restart_policy")) {
             JsonObject given = deploy.object("restart_policy");
             var policy = JsonObject.empty();

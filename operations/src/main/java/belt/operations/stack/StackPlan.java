@@ -2,10 +2,11 @@ package belt.operations.stack;
 
 import belt.client.JsonObject;
 import belt.client.NetworkSummary;
+import belt.client.ServiceDocument;
+import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.client.SharedFile.Kind;
-import belt.operations.api.SpecDiff;
 import belt.operations.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -180,23 +181,12 @@ public record StackPlan(String stack, List<StackStep> steps) {
 
     private static StackStep repeated(SharedFile file, JsonObject spec) {
         var labels = new LinkedHashMap<>(file.labels());
-        labels.keySet().removeIf(label -> label.startsWith("belt.yaml."));
+        labels.keySet().removeIf(label -> label.startsWith(Reconciler.MARKS));
         boolean relabelled = !labels.equals(spec.textMap("Labels"));
         if (file.kind() == Kind.CONFIG && !relabelled) {
             return new StackStep.Keep("config", file.name(), ""); // its content was compared
         }
-        return new StackStep.RepeatFile(file, kept(spec, file.labels()), relabelled);
-    }
-
-    /// A spec with the labels that `belt up` keeps on the live object.
-    static JsonObject kept(JsonObject spec, Map<String, String> live) {
-        Map<String, String> labels = spec.textMap("Labels");
-        live.forEach((label, value) -> {
-            if (label.startsWith("belt.yaml.")) {
-                labels.put(label, value);
-            }
-        });
-        return JsonObject.of(spec.members()).put(labels, "Labels");
+        return new StackStep.RepeatFile(file, Reconciler.marked(spec, file.labels()), relabelled);
     }
 
     /// A port moves in two steps: the service that releases it is changed before the one that gets it.
@@ -216,9 +206,11 @@ public record StackPlan(String stack, List<StackStep> steps) {
                         return;
                     }
                     List<String> differences =
-                            SpecDiff.lines(
-                                    NormalizedSpec.of(before.spec(), networks),
-                                    NormalizedSpec.of(spec, networks));
+                            Reconciler.owned(
+                                            new ServiceDocument(before.spec()),
+                                            new ServiceDocument(spec),
+                                            networks)
+                                    .changes();
                     if (differences.isEmpty()) {
                         then.add(new StackStep.Keep("service", name, ""));
                         return;
@@ -271,7 +263,7 @@ public record StackPlan(String stack, List<StackStep> steps) {
         for (ServiceSummary service : live.services()) {
             boolean goes = LiveStack.belongs(service.labels(), stack) && isOurs(service.labels());
             if (!named.contains(service.name()) && !goes) {
-                JsonObject task = service.spec().object("TaskTemplate");
+                JsonObject task = service.spec().object(ServiceField.task());
                 task.objects("Networks").forEach(each -> used.add(each.text("Target")));
                 task.objects("ContainerSpec", "Secrets")
                         .forEach(each -> used.add(each.text("SecretID")));

@@ -1,6 +1,7 @@
 package belt.operations.stack;
 
 import belt.client.JsonObject;
+import belt.client.ServiceDocument;
 import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.Deadline;
@@ -115,7 +116,16 @@ public final class StackRun {
             }
             case StackStep.UpdateService(var id, _, var spec, _) -> {
                 JsonObject whole = ResourceKind.withFileIds(manager.client(), spec);
-                manager.changeService(id, live -> over(live, whole), login(spec));
+                manager.changeService(
+                        id,
+                        live ->
+                                Reconciler.owned(
+                                                new ServiceDocument(live),
+                                                new ServiceDocument(whole),
+                                                Map.of())
+                                        .spec()
+                                        .json(),
+                        login(spec));
             }
             case StackStep.RemoveService(var id, _) -> manager.removeService(id);
             case StackStep.RemoveFile(var kind, var id, _) -> {
@@ -132,13 +142,6 @@ public final class StackRun {
     private Secret login(JsonObject spec) {
         String image = spec.text("Labels", StackSpec.IMAGE_LABEL);
         return logins.getOrDefault(ImageName.tagged(image), Secret.of(""));
-    }
-
-    /// The whole spec is the files', except for the counter that forces new tasks and the labels of `belt up`.
-    private static JsonObject over(JsonObject live, JsonObject spec) {
-        long forced = live.number("TaskTemplate", "ForceUpdate");
-        return StackPlan.kept(spec, live.textMap("Labels"))
-                .put(forced, "TaskTemplate", "ForceUpdate");
     }
 
     /// Tasks that are ending still hold their networks for a moment.

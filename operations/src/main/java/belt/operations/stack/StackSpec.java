@@ -2,6 +2,7 @@ package belt.operations.stack;
 
 import belt.client.JsonObject;
 import belt.client.PublishedPort;
+import belt.client.ServiceDocument;
 import belt.client.SharedFile.Kind;
 import belt.core.BeltException;
 import belt.core.FileFailure;
@@ -64,8 +65,22 @@ public record StackSpec(
         return new StackSpec(name, compose, networks(name, compose), files, services);
     }
 
+    /// A service that belongs to no stack, and has the networks, volumes, secrets and configs of the cluster by their own names.
+    ///
+    /// @param service the long form of a compose file
+    public static ServiceDocument alone(String name, JsonObject service) {
+        return new ServiceDocument(
+                ServiceForm.of(
+                                "",
+                                name,
+                                service,
+                                new Compose(JsonObject.empty(), Map.of(), List.of()))
+                        .spec());
+    }
+
+    /// @param stack empty for none
     static String scoped(String stack, String name) {
-        return stack + "_" + name;
+        return stack.isEmpty() ? name : stack + "_" + name;
     }
 
     /// The name by which the cluster knows what a section of the files defines.
@@ -77,7 +92,9 @@ public record StackSpec(
     /// Labels with the stack's among them.
     static Map<String, String> labelled(String stack, Map<String, String> labels) {
         var all = new LinkedHashMap<>(labels);
-        all.put(LABEL, stack);
+        if (!stack.isEmpty()) {
+            all.put(LABEL, stack);
+        }
         return all;
     }
 

@@ -1,17 +1,18 @@
 package belt.operations.up;
 
 import belt.client.PublishedPort;
-import belt.client.ServiceDraft;
+import belt.client.ServiceDocument;
 import belt.operations.Progress;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.PoolRequest;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.operations.join.ClusterPool;
 import belt.operations.join.Joiner;
 import belt.operations.join.NodeChanges;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.service.ResourceKind;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.Map;
@@ -88,15 +89,21 @@ public final class ClusterChanges {
     void createService(ClusterFile.Service wanted) throws InterruptedException {
         ApiChanges manager = manager();
         if (manager.client().findService(wanted.name()).isEmpty()) {
-            manager.createService(ServiceMarks.marked(wanted).spec());
+            manager.createService(
+                    ResourceKind.withFileIds(manager.client(), ServiceMarks.marked(wanted).json()));
         }
     }
 
     void updateService(String id, ClusterFile.Service wanted) throws InterruptedException {
-        manager()
-                .changeService(
-                        id,
-                        spec -> ServiceMerge.of(ServiceDraft.of(spec), wanted).merged().over(spec));
+        ApiChanges manager = manager();
+        manager.changeService(
+                id,
+                spec ->
+                        ResourceKind.withFileIds(
+                                manager.client(),
+                                ServiceMarks.merged(new ServiceDocument(spec), wanted)
+                                        .spec()
+                                        .json()));
     }
 
     /// @param ports as {@link PublishedPort#key} writes them

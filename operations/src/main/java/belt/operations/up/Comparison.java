@@ -2,7 +2,7 @@ package belt.operations.up;
 
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.operations.plan.PlannedChange;
 import belt.operations.stack.StackPlan;
 import java.util.ArrayList;

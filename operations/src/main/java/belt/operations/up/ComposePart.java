@@ -3,13 +3,13 @@ package belt.operations.up;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.PublishedPort;
-import belt.client.ServiceDraft;
+import belt.client.ServiceDocument;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.operations.api.Apis;
 import belt.operations.cluster.HelloSource;
+import belt.operations.clusterfile.ClusterFile;
 import belt.operations.compose.ComposeReader;
-import belt.operations.file.ClusterFile;
 import belt.operations.file.Compose;
 import belt.operations.file.FileProblem;
 import belt.operations.invocation.Invocation;
@@ -131,7 +131,7 @@ public final class ComposePart {
     public Map<String, List<Integer>> published() {
         var published = new LinkedHashMap<String, List<Integer>>();
         for (ClusterFile.Service service : file.services()) {
-            ServiceDraft wanted = service.wanted();
+            ServiceDocument wanted = service.wanted();
             boolean tasks = wanted.global() || wanted.replicas() > 0;
             published.put(
                     service.name(),

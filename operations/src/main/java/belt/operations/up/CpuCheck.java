@@ -1,9 +1,9 @@
 package belt.operations.up;
 
-import belt.client.ServiceDraft;
+import belt.client.ServiceDocument;
 import belt.core.BeltException;
 import belt.operations.cluster.ClusterContext;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.operations.file.FileProblem;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
@@ -36,7 +36,7 @@ public final class CpuCheck {
             throws InterruptedException {
         var cpuCheck = new CpuCheck(clusterContext);
         for (ClusterFile.Service service : file.services()) {
-            ServiceDraft wanted = service.wanted();
+            ServiceDocument wanted = service.wanted();
             if (!wanted.exec() && wanted.nanoCpus() > NANOS) {
                 OptionalInt most = cpuCheck.most(file, currentState);
                 if (most.isPresent() && wanted.nanoCpus() > most.getAsInt() * NANOS) {

@@ -1,10 +1,10 @@
 package belt.operations.up;
 
 import belt.client.PublishedPort;
-import belt.client.ServiceDraft;
+import belt.client.ServiceDocument;
 import belt.core.BeltException;
 import belt.core.Constraint;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.operations.file.FileProblem;
 import belt.operations.relocation.PlannedNode;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ public final class Feasibility {
         ports(file, currentState);
         List<Candidate> nodes = nodes(file, currentState);
         for (ClusterFile.Service service : file.services()) {
-            ServiceDraft wanted = service.wanted();
+            ServiceDocument wanted = service.wanted();
             List<Candidate> able =
                     nodes.stream().filter(node -> wanted.exec() || node.engine()).toList();
             if (able.isEmpty()) {

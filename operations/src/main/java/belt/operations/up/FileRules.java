@@ -5,7 +5,7 @@ import belt.client.ServiceSummary;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterSites;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.operations.firewall.KeptRules;
 import belt.operations.firewall.Purpose;
 import belt.operations.firewall.RuleChange;

@@ -4,7 +4,7 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.yaml.YamlProblem;
 import belt.operations.cluster.ClusterContext;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.operations.join.SiteSurvey;
 import belt.provider.CreateRequest;
 import belt.provider.Machine;

@@ -6,7 +6,7 @@ import belt.operations.api.Apis;
 import belt.operations.api.SwarmProblem;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.PoolRequest;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.operations.join.ClusterPool;
 import belt.operations.join.PoolChoice;
 import belt.operations.join.UsedRange;

@@ -1,6 +1,6 @@
 package belt.operations.up;
 
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.operations.power.NodeReplacement;
 import java.util.List;
 import java.util.Optional;

@@ -1,28 +1,49 @@
 package belt.operations.up;
 
-import belt.client.ServiceDraft;
-import belt.operations.file.ClusterFile;
-import java.util.LinkedHashMap;
+import belt.client.ServiceDocument;
+import belt.client.ServiceField;
+import belt.operations.clusterfile.ClusterFile;
+import belt.operations.stack.AppliedService;
+import belt.operations.stack.Reconciler;
 import java.util.Map;
 import java.util.Set;
 
 /// The labels by which a later `up` recognises what the file set on a service, and whether the file has changed.
 final class ServiceMarks {
-    static final Set<String> LABELS = Set.of(SpecHash.LABEL, AppliedService.LABEL);
-
     private ServiceMarks() {}
 
     /// A service of the file as the API takes it.
-    static ServiceDraft marked(ClusterFile.Service service) {
-        ServiceDraft wanted = service.wanted();
-        return wanted.withLabels(writtenTo(wanted.labels(), service));
+    static ServiceDocument marked(ClusterFile.Service service) {
+        return marked(service.wanted(), service);
     }
 
-    /// A service's labels with these among them.
-    static Map<String, String> writtenTo(Map<String, String> labels, ClusterFile.Service service) {
-        var all = new LinkedHashMap<>(labels);
-        all.put(SpecHash.LABEL, SpecHash.of(service));
-        all.put(AppliedService.LABEL, AppliedService.of(service).text());
-        return all;
+    /// What becomes of a service that exists, with its new marks.
+    static Reconciler.Result merged(ServiceDocument live, ClusterFile.Service service) {
+        Reconciler.Result merged =
+                Reconciler.shared(live, service.wanted(), service.given(), last(live, service));
+        return new Reconciler.Result(
+                marked(merged.spec(), service), merged.changes(), merged.foreign());
+    }
+
+    private static ServiceDocument marked(ServiceDocument spec, ClusterFile.Service service) {
+        Map<String, String> labels = spec.labels();
+        labels.put(SpecHash.LABEL, SpecHash.of(service));
+        labels.put(
+                AppliedService.LABEL, AppliedService.of(service.given(), service.wanted()).text());
+        return spec.with(ServiceField.LABELS, labels);
+    }
+
+    /// What the last `up` set. Without its label: nothing if no `up` made the service; everything that a file could have set if it
+    /// was made by an `up` that wrote the hash alone.
+    private static AppliedService last(ServiceDocument live, ClusterFile.Service now) {
+        String text = live.labels().getOrDefault(AppliedService.LABEL, "");
+        String hash = live.labels().getOrDefault(SpecHash.LABEL, "");
+        if (!text.isEmpty() || hash.isEmpty()) {
+            return AppliedService.parse(text);
+        }
+        return hash.equals(SpecHash.of(now))
+                ? AppliedService.of(now.given(), now.wanted())
+                : AppliedService.of(
+                        Set.of("image", "command", "replicas", "mode", "memory", "cpus"), live);
     }
 }

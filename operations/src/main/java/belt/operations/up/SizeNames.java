@@ -1,7 +1,7 @@
 package belt.operations.up;
 
 import belt.operations.cluster.ClusterContext;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import belt.provider.MachineState;

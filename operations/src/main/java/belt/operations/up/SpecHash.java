@@ -1,8 +1,8 @@
 package belt.operations.up;
 
-import belt.client.ServiceDraft;
+import belt.client.ServiceDocument;
 import belt.core.BeltException;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -16,9 +16,9 @@ public final class SpecHash {
 
     private SpecHash() {}
 
-    /// Twenty hex digits over everything that the file says of the service.
+    /// Twenty hex digits over the file's short keys.
     public static String of(ClusterFile.Service service) {
-        ServiceDraft wanted = service.wanted();
+        ServiceDocument wanted = service.wanted();
         String text =
                 String.join(
                         "\u0000",
@@ -27,7 +27,7 @@ public final class SpecHash {
                         wanted.image(),
                         String.join("\u0001", wanted.command()),
                         String.valueOf(wanted.global()),
-                        String.valueOf(wanted.replicas()),
+                        String.valueOf(wanted.global() ? 1 : wanted.replicas()),
                         wanted.ports().toString(),
                         String.join("\u0001", wanted.env()),
                         String.join("\u0001", wanted.constraints()),

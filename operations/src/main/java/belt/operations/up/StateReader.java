@@ -2,14 +2,15 @@ package belt.operations.up;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
-import belt.client.ServiceDraft;
+import belt.client.ServiceDocument;
+import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.HelloSource;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.operations.machine.MachineOperations;
 import belt.operations.state.Journal;
 import belt.provider.Machine;
@@ -144,12 +145,17 @@ public final class StateReader {
 
     private static Map<String, CurrentState.PresentService> services(ClusterClient manager) {
         var services = new HashMap<String, CurrentState.PresentService>();
-        for (ServiceSummary service : manager.services()) {
+        List<ServiceSummary> all = manager.services();
+        var networks = new HashMap<String, String>();
+        if (all.stream().anyMatch(each -> each.spec().has(ServiceField.NETWORKS.path()))) {
+            manager.networks().forEach(each -> networks.put(each.id(), each.name()));
+        }
+        for (ServiceSummary service : all) {
             services.put(
                     service.name(),
                     new CurrentState.PresentService(
                             service.id(),
-                            ServiceDraft.of(service.spec()),
+                            new ServiceDocument(service.spec()).withNetworkNames(networks),
                             service.running(),
                             service.running() + service.missing()));
         }

@@ -1,7 +1,7 @@
 package belt.operations.up;
 
 import belt.core.NaturalOrder;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.operations.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,7 +41,7 @@ public final class UnmanagedObjects {
                     if (spec == null && !service.ours()) {
                         kept.add(PlannedChange.keep("service", name, FOREIGN));
                     } else if (spec != null) {
-                        List<String> words = ServiceMerge.of(service.live(), spec).foreign();
+                        List<String> words = ServiceMarks.merged(service.live(), spec).foreign();
                         if (!words.isEmpty()) {
                             kept.add(
                                     PlannedChange.keep(

@@ -4,7 +4,7 @@ import belt.core.BeltException;
 import belt.core.yaml.YamlProblem;
 import belt.operations.cluster.Nodes;
 import belt.operations.cluster.StoppedMachines;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.ArrayList;
@@ -244,7 +244,7 @@ public final class UpPlanner {
                 steps.add(new UpStep.CreateService(spec));
                 continue;
             }
-            List<String> changes = ServiceMerge.of(service.live(), spec).changes();
+            List<String> changes = ServiceMarks.merged(service.live(), spec).changes();
             if (!changes.isEmpty()) {
                 steps.add(new UpStep.UpdateService(service.id(), spec, changes));
             }

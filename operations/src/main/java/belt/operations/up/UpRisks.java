@@ -3,7 +3,7 @@ package belt.operations.up;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
-import belt.client.ServiceDraft;
+import belt.client.ServiceDocument;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.power.Managers;
@@ -72,9 +72,10 @@ public record UpRisks(Relocation relocation, Optional<String> quorumLoss) {
                         forecast.changeService(
                                 step.id(),
                                 spec ->
-                                        ServiceMerge.of(ServiceDraft.of(spec), step.service())
-                                                .merged()
-                                                .over(spec)));
+                                        ServiceMarks.merged(
+                                                        new ServiceDocument(spec), step.service())
+                                                .spec()
+                                                .json()));
         for (StackPlan stack : stacks) {
             only(StackStep.RemoveService.class, stack.steps())
                     .forEach(step -> forecast.removeService(step.id()));

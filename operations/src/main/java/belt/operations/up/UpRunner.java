@@ -7,7 +7,7 @@ import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.MachineLabels;
 import belt.operations.cluster.Nodes;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.operations.firewall.KeptRules;
 import belt.operations.firewall.SiteRules;
 import belt.operations.machine.Cost;

@@ -1,9 +1,9 @@
 package belt.operations.up;
 
-import belt.client.ServiceDraft;
+import belt.client.ServiceDocument;
 import belt.core.Words;
 import belt.operations.cluster.PoolRequest;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.operations.firewall.RuleChange;
 import belt.operations.plan.PlannedChange;
 import java.util.List;
@@ -215,10 +215,8 @@ public sealed interface UpStep {
         }
     }
 
-    private static String describe(ServiceDraft wanted) {
-        var text =
-                new StringBuilder(
-                        wanted.exec() ? String.join(" ", wanted.command()) : wanted.image());
+    private static String describe(ServiceDocument wanted) {
+        var text = new StringBuilder(wanted.program());
         text.append(
                 wanted.global()
                         ? ", one on every node"

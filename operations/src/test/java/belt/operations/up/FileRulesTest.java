@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.client.PublishedPort;
 import belt.core.BeltException;
-import belt.operations.file.ClusterFile;
-import belt.operations.file.ClusterFileReader;
+import belt.operations.clusterfile.ClusterFile;
+import belt.operations.clusterfile.ClusterFileReader;
 import belt.operations.firewall.FirewallWorld;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,10 +3,11 @@ package belt.operations.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.client.ServiceDraft;
+import belt.client.ServiceDocument;
+import belt.client.ServiceField;
 import belt.core.BeltException;
-import belt.operations.file.ClusterFile;
-import belt.operations.file.ClusterFileReader;
+import belt.operations.clusterfile.ClusterFile;
+import belt.operations.clusterfile.ClusterFileReader;
 import belt.operations.plan.PlannedChange;
 import belt.provider.Machine;
 import belt.provider.MachineSize;
@@ -305,10 +306,8 @@ class UpPlannerTest {
         return new CurrentState.PresentNode("id-" + name, manager, true, availability, labels);
     }
 
-    private static ServiceDraft draft(String name, Map<String, String> labels) {
-        return new ServiceDraft(
-                name, labels, false, "hello", List.of(), List.of(), List.of(), false, 1, List.of(),
-                0, 0);
+    private static ServiceDocument draft(String name, Map<String, String> labels) {
+        return ServiceDocument.ofImage(name, "hello").with(ServiceField.LABELS, labels);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package belt.cli.command.object;
 
 import belt.client.JsonObject;
+import belt.client.ServiceField;
 import belt.core.json.Json;
 import belt.operations.object.ClusterObjects;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.Map;
 /// @param name what the play is about
 /// @param objects what it makes
 record RecordedPlaybook(String name, ClusterObjects objects) {
-    private static final String[] IMAGE = {"TaskTemplate", "ContainerSpec", "Image"};
+    private static final String[] IMAGE = ServiceField.IMAGE.path();
     private static final String[] REPLICAS = {"Mode", "Replicated", "Replicas"};
 
     /// In JSON, which is YAML as well.

@@ -8,7 +8,8 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.JsonObject;
-import belt.client.ServiceDraft;
+import belt.client.ServiceDocument;
+import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Constraint;
@@ -122,11 +123,11 @@ final class ServiceCreate implements Command {
     }
 
     private static PlannedChange planned(JsonObject wanted) {
-        ServiceDraft draft = ServiceDraft.of(wanted);
+        ServiceDocument service = new ServiceDocument(wanted);
         var text = new StringBuilder();
-        text.append(draft.exec() ? String.join(" ", draft.command()) : draft.image());
+        text.append(service.program());
         text.append(", ").append(ServiceSummary.describeMode(wanted));
-        draft.ports()
+        service.ports()
                 .forEach(port ->
                         text.append(", ")
                                 .append(port.published() == 0 ? "" : port.published() + ":")
@@ -135,7 +136,7 @@ final class ServiceCreate implements Command {
                                 .append(port.protocol()));
         return PlannedChange.create(
                 "service",
-                draft.name().isEmpty() ? "(a name is made up)" : draft.name(),
+                service.name().isEmpty() ? "(a name is made up)" : service.name(),
                 text.toString());
     }
 
@@ -169,25 +170,22 @@ final class ServiceCreate implements Command {
                     "a global service has no --replicas: it runs on every node");
         }
         List<String> words = call.arguments();
-        var draft =
-                new ServiceDraft(
-                        call.find(name).orElse(""),
-                        KeyValues.of(call.get(label)),
-                        exec,
-                        exec ? "" : words.getFirst(),
-                        exec ? words : words.subList(1, words.size()),
-                        environment(call, variables(call)),
-                        call.get(constraint),
-                        global,
-                        flags.replicas(call).orElse(1L),
-                        Ports.parse(call.get(publish)),
-                        0,
-                        0);
-        JsonObject spec = draft.spec();
+        String named = call.find(name).orElse("");
+        long replicas = flags.replicas(call).orElse(1L);
+        ServiceDocument service =
+                (exec
+                                ? ServiceDocument.ofProcess(named, words)
+                                : ServiceDocument.ofImage(named, words.getFirst())
+                                        .withCommand(words.subList(1, words.size())))
+                        .with(ServiceField.LABELS, KeyValues.of(call.get(label)))
+                        .with(ServiceField.ENV, environment(call, variables(call)))
+                        .with(ServiceField.CONSTRAINTS, call.get(constraint))
+                        .withPorts(Ports.parse(call.get(publish)));
+        JsonObject spec = (global ? service.asGlobal() : service.withReplicas(replicas)).json();
         if (call.get(mode) == Mode.GLOBAL_JOB) {
             spec.put(Map.of("GlobalJob", Map.of()), "Mode");
         } else if (call.get(mode) == Mode.REPLICATED_JOB) {
-            long atOnce = call.find(maxConcurrent).orElse(draft.replicas());
+            long atOnce = call.find(maxConcurrent).orElse(replicas);
             spec.remove("Mode")
                     .put(atOnce, "Mode", "ReplicatedJob", "MaxConcurrent")
                     .put(

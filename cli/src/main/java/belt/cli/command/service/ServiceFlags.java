@@ -5,6 +5,7 @@ import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.client.JsonObject;
+import belt.client.ServiceField;
 import belt.core.BeltException;
 import belt.core.Durations;
 import belt.core.Secret;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// The options of `service create` and `service update` that set one value of a spec: a line for each.
 final class ServiceFlags {
@@ -66,13 +66,13 @@ final class ServiceFlags {
                 "WORD",
                 word(Restart.values()),
                 "none, on-failure or any (any)",
-                task("RestartPolicy", "Condition"));
-        duration("--restart-delay", "pause before it (5s)", task("RestartPolicy", "Delay"));
+                ServiceField.RESTART.path("Condition"));
+        duration("--restart-delay", "pause before it (5s)", ServiceField.RESTART.path("Delay"));
         count(
                 "--restart-max-attempts",
                 "give up after this many",
-                task("RestartPolicy", "MaxAttempts"));
-        duration("--restart-window", "counted within this", task("RestartPolicy", "Window"));
+                ServiceField.RESTART.path("MaxAttempts"));
+        duration("--restart-window", "counted within this", ServiceField.RESTART.path("Window"));
         rolling(
                 "--update",
                 "UpdateConfig",
@@ -86,7 +86,7 @@ final class ServiceFlags {
         count(
                 "--replicas-max-per-node",
                 "at most so many tasks on a node",
-                task("Placement", "MaxReplicas"));
+                ServiceField.MAX_REPLICAS.path());
         add(
                 "--endpoint-mode",
                 "WORD",
@@ -94,7 +94,11 @@ final class ServiceFlags {
                 "vip, or dnsrr: its name has the tasks' addresses (vip)",
                 "EndpointSpec",
                 "Mode");
-        text("--log-driver", "NAME", "the engine's driver for its logs", task("LogDriver", "Name"));
+        text(
+                "--log-driver",
+                "NAME",
+                "the engine's driver for its logs",
+                ServiceField.LOG_DRIVER.path("Name"));
     }
 
     private void process() {
@@ -103,24 +107,28 @@ final class ServiceFlags {
                 "COMMAND",
                 CommandWords::split,
                 "in place of the image's entry point",
-                container("Command"));
-        text("--hostname", "NAME", "a task's host name", container("Hostname"));
-        text("-u, --user", "USER", "whom it runs as", container("User"));
-        text("-w, --workdir", "FOLDER", "where it runs", container("Dir"));
-        flag("--init", "an init process reaps its children", container("Init"));
-        flag("--read-only", "the image's files cannot be written", container("ReadOnly"));
-        flag("-t, --tty", "give it a terminal", container("TTY"));
-        text("--stop-signal", "SIGNAL", "what asks it to stop (SIGTERM)", container("StopSignal"));
+                ServiceField.ENTRYPOINT.path());
+        text("--hostname", "NAME", "a task's host name", ServiceField.HOSTNAME.path());
+        text("-u, --user", "USER", "whom it runs as", ServiceField.USER.path());
+        text("-w, --workdir", "FOLDER", "where it runs", ServiceField.WORKING_DIR.path());
+        flag("--init", "an init process reaps its children", ServiceField.INIT.path());
+        flag("--read-only", "the image's files cannot be written", ServiceField.READ_ONLY.path());
+        flag("-t, --tty", "give it a terminal", ServiceField.TTY.path());
+        text(
+                "--stop-signal",
+                "SIGNAL",
+                "what asks it to stop (SIGTERM)",
+                ServiceField.STOP_SIGNAL.path());
         duration(
                 "--stop-grace-period",
                 "how long a task may take to stop (10s)",
-                container("StopGracePeriod"));
+                ServiceField.STOP_GRACE_PERIOD.path());
         add(
                 "--oom-score-adj",
                 "N",
                 Long::valueOf,
                 "-1000 to 1000: higher is killed first without memory",
-                container("OomScoreAdj"));
+                ServiceField.OOM_SCORE_ADJ.path());
     }
 
     private void resources() {
@@ -129,26 +137,26 @@ final class ServiceFlags {
                 "CPUS",
                 Numbers::cpus,
                 "processors a task may use, 0.5",
-                task("Resources", "Limits", "NanoCPUs"));
+                ServiceField.CPUS.path());
         add(
                 "--limit-memory",
                 "SIZE",
                 Numbers::bytes,
                 "memory a task may use, 64mb",
-                task("Resources", "Limits", "MemoryBytes"));
-        count("--limit-pids", "processes a task may have", task("Resources", "Limits", "Pids"));
+                ServiceField.MEMORY.path());
+        count("--limit-pids", "processes a task may have", ServiceField.PIDS.path());
         add(
                 "--reserve-cpu",
                 "CPUS",
                 Numbers::cpus,
                 "processors a node must have free",
-                task("Resources", "Reservations", "NanoCPUs"));
+                ServiceField.RESERVATIONS.path("NanoCPUs"));
         add(
                 "--reserve-memory",
                 "SIZE",
                 Numbers::bytes,
                 "memory a node must have free",
-                task("Resources", "Reservations", "MemoryBytes"));
+                ServiceField.RESERVATIONS.path("MemoryBytes"));
     }
 
     private void health() {
@@ -157,27 +165,27 @@ final class ServiceFlags {
                 "COMMAND",
                 text -> List.of("CMD-SHELL", text),
                 "says whether a task is healthy",
-                container("Healthcheck", "Test"));
+                ServiceField.HEALTHCHECK.path("Test"));
         duration(
                 "--health-interval",
                 "time between two checks",
-                container("Healthcheck", "Interval"));
+                ServiceField.HEALTHCHECK.path("Interval"));
         duration(
                 "--health-timeout",
                 "how long a check may take",
-                container("Healthcheck", "Timeout"));
+                ServiceField.HEALTHCHECK.path("Timeout"));
         count(
                 "--health-retries",
                 "unhealthy after so many failures in a row",
-                container("Healthcheck", "Retries"));
+                ServiceField.HEALTHCHECK.path("Retries"));
         duration(
                 "--health-start-period",
                 "failures do not count for so long after the start",
-                container("Healthcheck", "StartPeriod"));
+                ServiceField.HEALTHCHECK.path("StartPeriod"));
         duration(
                 "--health-start-interval",
                 "time between two checks meanwhile",
-                container("Healthcheck", "StartInterval"));
+                ServiceField.HEALTHCHECK.path("StartInterval"));
     }
 
     private void rolling(
@@ -210,15 +218,6 @@ final class ServiceFlags {
                 "the share of tasks that may fail, 0 to 1 (0)",
                 member,
                 "MaxFailureRatio");
-    }
-
-    static String[] task(String... path) {
-        return Stream.concat(Stream.of("TaskTemplate"), Stream.of(path)).toArray(String[]::new);
-    }
-
-    static String[] container(String... path) {
-        return task(
-                Stream.concat(Stream.of("ContainerSpec"), Stream.of(path)).toArray(String[]::new));
     }
 
     private static <E extends Enum<E>> Function<String, Object> word(E[] choices) {
@@ -286,7 +285,7 @@ final class ServiceFlags {
                         RequestProblem.BAD_VALUE,
                         "--no-healthcheck contradicts the --health-… options");
             }
-            spec.put(Map.of("Test", List.of("NONE")), container("Healthcheck"));
+            spec.put(Map.of("Test", List.of("NONE")), ServiceField.HEALTHCHECK.path());
         }
     }
 
@@ -322,7 +321,7 @@ final class ServiceFlags {
     static Secret login(Call call, Opt<Boolean> registryAuth, JsonObject spec)
             throws InterruptedException {
         return call.has(registryAuth)
-                ? RegistryLogins.of(call.io().environment(), spec.text(container("Image")))
+                ? RegistryLogins.of(call.io().environment(), spec.text(ServiceField.IMAGE.path()))
                 : Secret.of("");
     }
 }

@@ -1,12 +1,10 @@
 package belt.cli.command.service;
 
-import static belt.cli.command.service.ServiceFlags.container;
-import static belt.cli.command.service.ServiceFlags.task;
-
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.client.JsonObject;
+import belt.client.ServiceField;
 import belt.core.BeltException;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.service.Resource;
@@ -63,7 +61,7 @@ final class ServiceLists {
                 "type=volume,source=data,target=/data; or bind, tmpfs",
                 "TARGET",
                 SpecElements::mount,
-                container("Mounts"),
+                ServiceField.MOUNTS.path(),
                 "Target");
         objects(
                 "ulimit",
@@ -71,7 +69,7 @@ final class ServiceLists {
                 "a limit of its processes: nofile=1024:4096",
                 "NAME",
                 SpecElements::ulimit,
-                container("Ulimits"),
+                ServiceField.ULIMITS.path(),
                 "Name");
         objects(
                 "placement-pref",
@@ -79,7 +77,7 @@ final class ServiceLists {
                 "spread its tasks evenly: spread=node.labels.zone",
                 "LABEL",
                 SpecElements::preference,
-                task("Placement", "Preferences"),
+                ServiceField.PREFERENCES.path(),
                 "Spread",
                 "SpreadDescriptor");
         objects(
@@ -88,17 +86,17 @@ final class ServiceLists {
                 "what else a node must have free: gpu=1",
                 "KIND",
                 SpecElements::genericResource,
-                task("Resources", "Reservations", "GenericResources"),
+                ServiceField.RESERVATIONS.path("GenericResources"),
                 "DiscreteResourceSpec",
                 "Kind");
-        texts("dns", "ADDRESS", "a name server", container("DNSConfig", "Nameservers"));
-        texts("dns-search", "DOMAIN", "a domain to search", container("DNSConfig", "Search"));
+        texts("dns", "ADDRESS", "a name server", ServiceField.DNS.path("Nameservers"));
+        texts("dns-search", "DOMAIN", "a domain to search", ServiceField.DNS.path("Search"));
         texts(
                 "dns-option",
                 "OPTION",
                 "an option of the resolver",
-                container("DNSConfig", "Options"));
-        texts("group", "GROUP", "a further group of its user", container("Groups"));
+                ServiceField.DNS.path("Options"));
+        texts("group", "GROUP", "a further group of its user", ServiceField.GROUPS.path());
         // --host is belt's own option for the node that is asked
         lists.add(
                 new Member(
@@ -108,10 +106,10 @@ final class ServiceLists {
                         SpecElements::host,
                         String::valueOf,
                         line -> String.valueOf(line).replaceFirst("^\\S+\\s+", ""),
-                        container("Hosts")));
-        pairs("container-label", "a label of its containers", container("Labels"));
-        pairs("sysctl", "a kernel value of its containers", container("Sysctls"));
-        pairs("log-opt", "an option of the log driver", task("LogDriver", "Options"));
+                        ServiceField.HOSTS.path()));
+        pairs("container-label", "a label of its containers", ServiceField.CONTAINER_LABELS.path());
+        pairs("sysctl", "a kernel value of its containers", ServiceField.SYSCTLS.path());
+        pairs("log-opt", "an option of the log driver", ServiceField.LOG_DRIVER.path("Options"));
     }
 
     private Opt<List<String>> addition(String name, String label, String help) {
@@ -275,8 +273,8 @@ final class ServiceLists {
         if (call.get(capAdd).isEmpty() && call.get(capDrop).isEmpty()) {
             return;
         }
-        var added = new TreeSet<>(spec.texts(container("CapabilityAdd")));
-        var dropped = new TreeSet<>(spec.texts(container("CapabilityDrop")));
+        var added = new TreeSet<>(spec.texts(ServiceField.CAP_ADD.path()));
+        var dropped = new TreeSet<>(spec.texts(ServiceField.CAP_DROP.path()));
         List<String> more = call.get(capAdd).stream().map(SpecElements::capability).toList();
         call.get(capDrop).stream()
                 .map(SpecElements::capability)
@@ -291,7 +289,7 @@ final class ServiceLists {
                 added.add(each);
             }
         });
-        spec.put(List.copyOf(added), container("CapabilityAdd"))
-                .put(List.copyOf(dropped), container("CapabilityDrop"));
+        spec.put(List.copyOf(added), ServiceField.CAP_ADD.path())
+                .put(List.copyOf(dropped), ServiceField.CAP_DROP.path());
     }
 }

@@ -2,6 +2,7 @@ package belt.cli.command.service;
 
 import belt.cli.output.View;
 import belt.cli.term.Tint;
+import belt.client.ServiceDocument;
 import belt.client.ServiceSummary;
 import belt.core.NaturalOrder;
 import java.util.Comparator;
@@ -43,8 +44,7 @@ public final class ServiceTable {
         if (!service.exec()) {
             return service.image().replaceFirst("@sha256:.*", "");
         }
-        List<String> command =
-                service.document().texts("Spec", "TaskTemplate", "ContainerSpec", "Command");
+        List<String> command = new ServiceDocument(service.spec()).command();
         return command.isEmpty() ? "" : command.getFirst();
     }
 

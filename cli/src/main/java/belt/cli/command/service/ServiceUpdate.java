@@ -1,8 +1,5 @@
 package belt.cli.command.service;
 
-import static belt.cli.command.service.ServiceFlags.container;
-import static belt.cli.command.service.ServiceFlags.task;
-
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
@@ -12,6 +9,7 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.PublishedPort;
+import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Constraint;
@@ -96,7 +94,7 @@ final class ServiceUpdate implements Command {
                         ? seen.document().object("PreviousSpec")
                         : changed(call, client, seen, seen.spec());
         return Execution.of(call, planned(seen, spec))
-                .binding(List.of(seen.id(), spec.object("TaskTemplate")))
+                .binding(List.of(seen.id(), spec.object(ServiceField.task())))
                 .run(() -> {
                     if (call.has(rollback)) {
                         apis.changes(client).rollbackService(seen);
@@ -127,12 +125,12 @@ final class ServiceUpdate implements Command {
 
     private JsonObject changed(
             Call call, ClusterClient client, ServiceSummary seen, JsonObject spec) {
-        call.find(image).ifPresent(value -> spec.put(value, container("Image")));
+        call.find(image).ifPresent(value -> spec.put(value, ServiceField.IMAGE.path()));
         call.find(args)
                 .ifPresent(words ->
                         spec.put(
                                 CommandWords.split(words),
-                                container(seen.exec() ? "Command" : "Args")));
+                                ServiceField.container(seen.exec() ? "Command" : "Args")));
         flags.replicas(call)
                 .ifPresent(count -> {
                     if (!seen.mode().equals("replicated")) {
@@ -155,19 +153,21 @@ final class ServiceUpdate implements Command {
                 spec,
                 lists.changesNetworks(call) ? ResourceKind.NETWORK.list(client) : List.of());
         if (call.has(force)) {
-            spec.put(spec.number(task("ForceUpdate")) + 1, task("ForceUpdate"));
+            spec.put(
+                    spec.number(ServiceField.FORCE_UPDATE.path()) + 1,
+                    ServiceField.FORCE_UPDATE.path());
         }
         return ResourceKind.requireFileIds(client, spec);
     }
 
     private void environment(Call call, JsonObject spec) {
         List<String> added = ServiceCreate.environment(call, call.get(envAdd));
-        var env = new ArrayList<>(spec.texts(container("Env")));
+        var env = new ArrayList<>(spec.texts(ServiceField.ENV.path()));
         env.removeIf(each ->
                 call.get(envRm).contains(key(each))
                         || added.stream().anyMatch(other -> key(other).equals(key(each))));
         env.addAll(added);
-        replace(spec, env, container("Env"));
+        replace(spec, env, ServiceField.ENV.path());
     }
 
     private static String key(String pair) {
@@ -176,7 +176,7 @@ final class ServiceUpdate implements Command {
     }
 
     private void constraints(Call call, JsonObject spec) {
-        String[] path = task("Placement", "Constraints");
+        String[] path = ServiceField.CONSTRAINTS.path();
         var rules = new ArrayList<>(spec.texts(path));
         rules.removeAll(call.get(constraintRm));
         call.get(constraintAdd).stream().filter(rule -> !rules.contains(rule)).forEach(rules::add);

@@ -9,7 +9,7 @@ import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.operations.invocation.Risk;
 import belt.operations.machine.HostRequirements;
 import belt.operations.machine.MachineOperations;

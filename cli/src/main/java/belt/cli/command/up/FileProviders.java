@@ -3,7 +3,7 @@ package belt.cli.command.up;
 import belt.cli.command.Call;
 import belt.core.BeltException;
 import belt.operations.cluster.Providers;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.provider.ProviderType;
 import java.util.LinkedHashMap;
 import java.util.List;

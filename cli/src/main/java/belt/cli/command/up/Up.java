@@ -12,8 +12,8 @@ import belt.core.BeltException;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.clusterfile.ClusterFile;
 import belt.operations.doctor.JoinCheck;
-import belt.operations.file.ClusterFile;
 import belt.operations.invocation.Risk;
 import belt.operations.invocation.Risks;
 import belt.operations.machine.Cost;
@@ -325,6 +325,10 @@ final class Up implements Command {
                 plan.whole()
                         ? plan.stacks().stream().map(StackPlan::specs).toList()
                         : compose.specs());
+        PlanInputs.add(
+                file.services().stream()
+                        .map(each -> each.wanted().json())
+                        .toList()); // with what env_file holds
         if (plan.isEmpty() && plan.waiting().isEmpty()) {
             call.out().remark("nothing to do");
         }

@@ -6,7 +6,7 @@ import belt.cli.command.service.TaskTable;
 import belt.client.ClusterClient;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
-import belt.operations.file.ClusterFile;
+import belt.operations.clusterfile.ClusterFile;
 import belt.operations.up.ComposePart;
 import belt.operations.up.PublishedPorts;
 import belt.provider.Machine;

@@ -1,6 +1,6 @@
-package belt.operations.file;
+package belt.operations.clusterfile;
 
-import belt.client.ServiceDraft;
+import belt.client.ServiceDocument;
 import belt.operations.cluster.PoolRequest;
 import belt.provision.system.SystemRelease;
 import java.util.List;
@@ -94,9 +94,9 @@ public record ClusterFile(
     /// A service, with details that only the file has.
     ///
     /// @param wanted the service; of keys that are missing the default
-    /// @param given the keys that the file gives, as it spells them
+    /// @param given the file's short keys, and the {@link belt.client.ServiceField#key} of each field that it sets with those of compose
     /// @param where the place in the file, for messages
-    public record Service(ServiceDraft wanted, Set<String> given, String where) {
+    public record Service(ServiceDocument wanted, Set<String> given, String where) {
         public Service {
             given = Set.copyOf(given);
         }

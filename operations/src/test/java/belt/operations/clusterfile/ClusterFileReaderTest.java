@@ -1,10 +1,11 @@
-package belt.operations.file;
+package belt.operations.clusterfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.client.PublishedPort;
-import belt.client.ServiceDraft;
+import belt.client.ServiceDocument;
+import belt.client.ServiceField;
 import belt.core.BeltException;
 import belt.provision.system.SystemRelease;
 import java.nio.file.Path;
@@ -34,19 +35,10 @@ class ClusterFileReaderTest {
         assertThat(file.services())
                 .containsExactly(
                         new ClusterFile.Service(
-                                new ServiceDraft(
-                                        "web",
-                                        Map.of(),
-                                        false,
-                                        "hello",
-                                        List.of(),
-                                        List.of(),
-                                        List.of(),
-                                        false,
-                                        4,
-                                        List.of(new PublishedPort(8080, 80, "tcp", false)),
-                                        0,
-                                        0),
+                                ServiceDocument.ofImage("web", "hello")
+                                        .withReplicas(4)
+                                        .withPorts(
+                                                List.of(new PublishedPort(8080, 80, "tcp", false))),
                                 Set.of("image", "replicas", "ports"),
                                 "../examples/quickstart.yaml:17:5"));
     }
@@ -103,21 +95,19 @@ class ClusterFileReaderTest {
         assertThat(file.services())
                 .containsExactly(
                         new ClusterFile.Service(
-                                new ServiceDraft(
-                                        "s",
-                                        Map.of("x", "y"),
-                                        true,
-                                        "",
-                                        List.of("sleep", "100"),
-                                        List.of("A=b"),
-                                        List.of("node.role==worker"),
-                                        true,
-                                        2,
-                                        List.of(
-                                                new PublishedPort(0, 80, "tcp", false),
-                                                new PublishedPort(53, 53, "udp", true)),
-                                        64L << 20,
-                                        500_000_000),
+                                ServiceDocument.ofProcess("s", List.of("sleep", "100"))
+                                        .with(ServiceField.LABELS, Map.of("x", "y"))
+                                        .with(ServiceField.ENV, List.of("A=b"))
+                                        .with(
+                                                ServiceField.CONSTRAINTS,
+                                                List.of("node.role==worker"))
+                                        .asGlobal()
+                                        .withPorts(
+                                                List.of(
+                                                        new PublishedPort(0, 80, "tcp", false),
+                                                        new PublishedPort(53, 53, "udp", true)))
+                                        .withLimit(ServiceField.MEMORY, 64L << 20)
+                                        .withLimit(ServiceField.CPUS, 500_000_000),
                                 Set.of(
                                         "runtime",
                                         "command",

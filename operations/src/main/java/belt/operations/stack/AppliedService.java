@@ -1,9 +1,8 @@
-package belt.operations.up;
+package belt.operations.stack;
 
 import belt.client.JsonObject;
 import belt.client.PublishedPort;
-import belt.client.ServiceDraft;
-import belt.operations.file.ClusterFile;
+import belt.client.ServiceDocument;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -18,39 +17,17 @@ import java.util.stream.Collectors;
 /// @param labels names of labels
 /// @param ports as {@link PublishedPort} prints them
 /// @param constraints without blanks
-record AppliedService(
+public record AppliedService(
         Set<String> keys,
         Set<String> env,
         Set<String> labels,
         Set<String> ports,
         Set<String> constraints) {
     /// The service label that holds it.
-    static final String LABEL = "belt.yaml.applied";
+    public static final String LABEL = "belt.yaml.applied";
 
-    /// What a file says now.
-    static AppliedService of(ClusterFile.Service service) {
-        return with(service.given(), service.wanted());
-    }
-
-    /// What the last `up` set on a service. Without the label: nothing if no `up` made the service; everything that a
-    /// file could have set if it was made by an `up` that wrote no such label.
-    static AppliedService of(ServiceDraft live, ClusterFile.Service now) {
-        String text = live.labels().getOrDefault(LABEL, "");
-        String hash = live.labels().getOrDefault(SpecHash.LABEL, "");
-        if (!text.isEmpty()) {
-            return parse(text);
-        }
-        if (hash.isEmpty()) {
-            return new AppliedService(Set.of(), Set.of(), Set.of(), Set.of(), Set.of());
-        }
-        return hash.equals(SpecHash.of(now)) ? of(now) : everythingOf(live);
-    }
-
-    private static AppliedService everythingOf(ServiceDraft live) {
-        return with(Set.of("image", "command", "replicas", "mode", "memory", "cpus"), live);
-    }
-
-    private static AppliedService with(Set<String> keys, ServiceDraft service) {
+    /// What a file sets with these keys.
+    public static AppliedService of(Set<String> keys, ServiceDocument service) {
         return new AppliedService(
                 keys,
                 service.env().stream().map(AppliedService::name).collect(Collectors.toSet()),
@@ -68,7 +45,8 @@ record AppliedService(
         return rule.replace(" ", "");
     }
 
-    private static AppliedService parse(String text) {
+    /// Reads the label's value.
+    public static AppliedService parse(String text) {
         JsonObject json;
         try {
             json = JsonObject.parse(text.getBytes(StandardCharsets.UTF_8));
@@ -84,7 +62,7 @@ record AppliedService(
     }
 
     /// The label's value.
-    String text() {
+    public String text() {
         var json = JsonObject.empty().put(sorted(keys), "keys");
         put(json, env, "env");
         put(json, labels, "labels");

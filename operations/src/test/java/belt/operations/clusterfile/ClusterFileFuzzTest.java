@@ -1,4 +1,4 @@
-package belt.operations.file;
+package belt.operations.clusterfile;
 
 import belt.core.BeltException;
 import belt.core.testkit.Fuzz;

@@ -1,18 +1,14 @@
-package belt.operations.file;
+package belt.operations.clusterfile;
 
-import belt.client.PublishedPort;
-import belt.client.ServiceDraft;
 import belt.core.BeltException;
-import belt.core.ByteSize;
-import belt.core.Constraint;
 import belt.core.FileFailure;
 import belt.core.NodePattern;
-import belt.core.ShellWords;
 import belt.core.TextFile;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
 import belt.operations.cluster.PoolRequest;
 import belt.operations.cluster.Providers;
+import belt.operations.file.FileProblem;
 import belt.provision.system.SystemRelease;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -23,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
 
 /// Reads a cluster's file. Every error names the line and the column, unknown keys the nearest known one.
 public final class ClusterFileReader {
@@ -48,20 +43,8 @@ public final class ClusterFileReader {
                     "engine",
                     "labels",
                     "options");
-    private static final List<String> SERVICE =
-            List.of(
-                    "image",
-                    "command",
-                    "runtime",
-                    "replicas",
-                    "mode",
-                    "ports",
-                    "env",
-                    "constraints",
-                    "labels",
-                    "memory",
-                    "cpus");
-    private static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_-]*";
+
+    static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_-]*";
 
     private ClusterFileReader() {}
 
@@ -105,7 +88,12 @@ public final class ClusterFileReader {
         if (top.containsKey("services")) {
             part(top, "services")
                     .entries(List.of())
-                    .forEach((key, part) -> services.add(service(key, part)));
+                    .forEach((key, part) ->
+                            services.add(
+                                    ServiceEntry.read(
+                                            key,
+                                            part,
+                                            Path.of(label).toAbsolutePath().resolveSibling(""))));
         }
         var file = new ClusterFile(name, machines, services, compose(label, top), pool(top));
         if (file.managers() == 0) {
@@ -225,106 +213,5 @@ public final class ClusterFileReader {
             case "false", "no", "none" -> false;
             default -> throw new IllegalArgumentException("neither true nor false");
         };
-    }
-
-    private static ClusterFile.Service service(String name, YamlNode part) {
-        Map<String, YamlNode> keys = part.entries(SERVICE);
-        boolean exec =
-                keys.containsKey("runtime")
-                        && part(keys, "runtime").read(ClusterFileReader::isExec);
-        if (!exec) {
-            part.require(keys, "image");
-        } else {
-            part.require(keys, "command");
-        }
-        if (!name.matches(NAME)) {
-            throw part.bad(
-                    YamlProblem.BAD_VALUE,
-                    "'" + name + "' is no service name: letters, digits, - and _");
-        }
-        boolean global =
-                keys.containsKey("mode") && part(keys, "mode").read(ClusterFileReader::isGlobal);
-        String image = keys.containsKey("image") ? part(keys, "image").text() : "";
-        List<String> command =
-                keys.containsKey("command") ? command(part(keys, "command")) : List.of();
-        int replicas =
-                keys.containsKey("replicas") ? part(keys, "replicas").number(0, 1_000_000) : 1;
-        List<PublishedPort> ports =
-                elements(keys, "ports").map(each -> each.read(PublishedPort::parse)).toList();
-        List<String> env = keys.containsKey("env") ? env(part(keys, "env")) : List.of();
-        List<String> constraints =
-                elements(keys, "constraints").map(each -> each.read(Constraint::check)).toList();
-        Map<String, String> labels =
-                keys.containsKey("labels") ? part(keys, "labels").texts() : Map.of();
-        long memoryBytes =
-                keys.containsKey("memory") ? part(keys, "memory").read(ByteSize::parse).bytes() : 0;
-        long nanoCpus =
-                keys.containsKey("cpus") ? part(keys, "cpus").read(ClusterFileReader::cpus) : 0;
-        var wanted =
-                new ServiceDraft(
-                        name,
-                        labels,
-                        exec,
-                        image,
-                        command,
-                        env,
-                        constraints,
-                        global,
-                        replicas,
-                        ports,
-                        memoryBytes,
-                        nanoCpus);
-        return new ClusterFile.Service(wanted, keys.keySet(), part.where());
-    }
-
-    private static Stream<YamlNode> elements(Map<String, YamlNode> keys, String key) {
-        return keys.containsKey(key) ? part(keys, key).elements().stream() : Stream.empty();
-    }
-
-    private static boolean isExec(String text) {
-        return switch (text) {
-            case "exec" -> true;
-            case "docker" -> false;
-            default -> throw new IllegalArgumentException("neither docker nor exec");
-        };
-    }
-
-    private static boolean isGlobal(String text) {
-        return switch (text) {
-            case "global" -> true;
-            case "replicated" -> false;
-            default -> throw new IllegalArgumentException("neither replicated nor global");
-        };
-    }
-
-    private static long cpus(String text) {
-        try {
-            double cpus = Double.parseDouble(text);
-            if (cpus >= 0.001) {
-                return Math.round(cpus * 1e9);
-            }
-        } catch (NumberFormatException e) {
-            // reported below
-        }
-        throw new IllegalArgumentException("not a number of processors from 0.001 on");
-    }
-
-    /// A list is taken as it is; a text is split as a shell does.
-    private static List<String> command(YamlNode part) {
-        List<YamlNode> elements = part.elements();
-        return part.isList() || elements.isEmpty()
-                ? elements.stream().map(YamlNode::text).toList()
-                : ShellWords.split(
-                        part.text(),
-                        () ->
-                                part.bad(
-                                        YamlProblem.BAD_VALUE,
-                                        "command has a quote that is never closed"));
-    }
-
-    private static List<String> env(YamlNode part) {
-        return part.texts().entrySet().stream()
-                .map(each -> each.getKey() + "=" + each.getValue())
-                .toList();
     }
 }

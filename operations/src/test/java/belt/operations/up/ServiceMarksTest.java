@@ -1,0 +1,150 @@
+package belt.operations.up;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import belt.client.JsonObject;
+import belt.client.ServiceDocument;
+import belt.client.ServiceField;
+import belt.operations.clusterfile.ClusterFile;
+import belt.operations.clusterfile.ClusterFileReader;
+import belt.operations.stack.Reconciler;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/// A service that was created from a file, changed by hand, and is changed by the file again.
+class ServiceMarksTest {
+    private static ClusterFile.Service wanted(String keys) {
+        return ClusterFileReader.parse(
+                        "f",
+                        "cluster: c\nmachines: [{name: a, role: manager}]\nservices:\n  web: "
+                                + keys)
+                .services()
+                .getFirst();
+    }
+
+    private static ServiceDocument byHand(ServiceDocument live, String spec) throws Exception {
+        JsonObject changed = JsonObject.of(live.json().members());
+        JsonObject extra = JsonObject.parse(spec.getBytes(StandardCharsets.UTF_8));
+        for (String path : extra.members().keySet()) {
+            changed.put(extra.members().get(path), path.split("\\."));
+        }
+        return new ServiceDocument(changed);
+    }
+
+    @Test
+    void whatSomebodyElseSetStays() throws Exception {
+        ClusterFile.Service wanted = wanted("{image: hello, env: {A: '1'}, ports: ['8080:80']}");
+        ServiceDocument live =
+                byHand(
+                        ServiceMarks.marked(wanted),
+                        """
+                        {"TaskTemplate.ContainerSpec.Env": ["DEBUG=secret", "A=1"],
+                         "TaskTemplate.Placement.Constraints": ["node.role == worker"],
+                         "Mode.Replicated.Replicas": 7}
+                        """);
+        Reconciler.Result same = ServiceMarks.merged(live, wanted);
+        assertThat(same.changes()).isEmpty();
+        assertThat(same.foreign())
+                .containsExactly("replicas 7", "env DEBUG", "constraints node.role==worker");
+
+        Reconciler.Result other =
+                ServiceMarks.merged(live, wanted("{image: 'hello:2', env: {A: '2', B: x}}"));
+        assertThat(other.changes())
+                .containsExactly("image hello → hello:2", "env ~A +B", "ports -8080:80/tcp");
+        assertThat(other.spec().env()).containsExactly("DEBUG=secret", "A=2", "B=x");
+        assertThat(other.spec().constraints()).containsExactly("node.role == worker");
+        assertThat(other.spec().replicas()).isEqualTo(7);
+        assertThat(other.spec().ports()).isEmpty();
+    }
+
+    @Test
+    void whatTheFileNamesIsTheFiles() throws Exception {
+        ClusterFile.Service wanted = wanted("{image: hello, replicas: 4, memory: 64mb}");
+        ServiceDocument live =
+                byHand(ServiceMarks.marked(wanted), "{\"Mode.Replicated.Replicas\": 9}");
+        assertThat(ServiceMarks.merged(live, wanted).changes()).containsExactly("replicas 9 → 4");
+        assertThat(ServiceMarks.merged(live, wanted("{image: hello}")).changes())
+                .containsExactly("replicas 9 → 1", "memory 67108864 → 0");
+    }
+
+    @Test
+    void anImageIsTheSameWithItsTagAndItsDigest() {
+        ClusterFile.Service wanted = wanted("{image: hello}");
+        for (String written : List.of("hello:latest", "hello:latest@sha256:0a1b", "hello")) {
+            ServiceDocument live =
+                    new ServiceDocument(
+                            ServiceMarks.marked(wanted)
+                                    .json()
+                                    .put(written, "TaskTemplate", "ContainerSpec", "Image"));
+            assertThat(ServiceMarks.merged(live, wanted).changes()).as(written).isEmpty();
+        }
+    }
+
+    /// Services that were made before the names of what a file set were kept.
+    @Test
+    void aServiceWithTheHashAloneIsWhollyTheFiles() {
+        ClusterFile.Service wanted = wanted("{image: hello, env: {A: '1'}, labels: {team: a}}");
+        var labels = new LinkedHashMap<>(Map.of("team", "a", SpecHash.LABEL, SpecHash.of(wanted)));
+        ServiceDocument live =
+                new ServiceDocument(ServiceMarks.marked(wanted).json().put(labels, "Labels"));
+        assertThat(ServiceMarks.merged(live, wanted).changes()).isEmpty();
+        assertThat(ServiceMarks.merged(live, wanted("{image: hello}")).changes())
+                .containsExactly("labels -team", "env -A");
+    }
+
+    @Test
+    void theSecondRunFindsNothingToDo() {
+        ClusterFile.Service first =
+                wanted("{image: hello, env: {A: '1'}, constraints: [node.role==worker]}");
+        ClusterFile.Service second =
+                wanted("{image: hello, ports: [80, '53:53/udp@host'], cpus: 0.5}");
+        Reconciler.Result merge = ServiceMarks.merged(ServiceMarks.marked(first), second);
+        assertThat(merge.changes()).hasSize(4);
+        ServiceDocument read = merge.spec();
+        assertThat(ServiceMarks.merged(read, second).changes()).isEmpty();
+        assertThat(ServiceMarks.merged(read, second).foreign()).isEmpty();
+    }
+
+    @Test
+    void takesTheKeysOfComposeAndGivesThemBack() throws Exception {
+        ClusterFile.Service first =
+                wanted(
+                        """
+                        {image: hello, user: app, environment: {A: '1'}, networks: [back], secrets: [token], volumes: ['data:/data'],
+                            healthcheck: {test: 'true', interval: 5s}, ports: ['8000-8001:80-81'], deploy: {replicas: 3, update_config: {order: start-first}}}\
+                        """);
+        ServiceDocument made = ServiceMarks.marked(first);
+        assertThat(made.replicas()).isEqualTo(3);
+        assertThat(made.env()).containsExactly("A=1");
+        assertThat(made.ports()).hasSize(2);
+        assertThat(made.json().toString())
+                .contains("\"Target\":\"back\"", "\"SecretName\":\"token\"", "\"Source\":\"data\"")
+                .doesNotContain("com.docker.stack");
+        ServiceDocument live = made.with(ServiceField.HOSTNAME, "by-hand");
+        assertThat(ServiceMarks.merged(live, first).changes()).isEmpty();
+        Reconciler.Result second =
+                ServiceMarks.merged(
+                        live,
+                        wanted(
+                                "{image: hello, replicas: 3, user: other, env: {A: '1'}, networks: [back], volumes: ['data:/data'], ports: ['8000:80', '8001:81']}"));
+        assertThat(second.changes())
+                .containsExactly(
+                        "without update_config", "user", "without secrets", "without healthcheck");
+        assertThat(second.spec().find(ServiceField.HOSTNAME)).hasValue("by-hand");
+        assertThat(second.spec().find(ServiceField.HEALTHCHECK)).isEmpty();
+    }
+
+    @Test
+    void refusesAKeyThatIsGivenTwiceOrHasNoEffect() {
+        assertThatThrownBy(() -> wanted("{image: hello, replicas: 2, deploy: {replicas: 3}}"))
+                .hasMessageContaining("replicas is set by a key of compose, too");
+        assertThatThrownBy(() -> wanted("{image: hello, restart: 'no'}"))
+                .hasMessageContaining("does without restart: no");
+        assertThatThrownBy(() -> wanted("{image: hello, privileged: true}"))
+                .hasMessageContaining("privileged");
+    }
+}
