@@ -17,7 +17,6 @@
     <dependency><groupId>belt</groupId><artifactId>belt-pki</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provision</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provider-spi</artifactId></dependency>
-    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provider-spi</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provider-aws</artifactId><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provider-aws</artifactId><type>test-jar</type><scope>test</scope></dependency>

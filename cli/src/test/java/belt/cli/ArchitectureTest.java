@@ -33,8 +33,7 @@ class ArchitectureTest extends ArchitectureContract {
                                     "belt.provider",
                                     "belt.provider.sshconfig..",
                                     "belt.pki..",
-                                    "belt.net..",
-                                    "org.snakeyaml..")),
+                                    "belt.net..")),
                     Map.entry(
                             "belt.cli..",
                             List.of(

@@ -21,7 +21,8 @@ class ServiceFieldsTest {
     /// A value for every field, none of them the default.
     private static final String EVERYTHING =
             """
-            {"Name": "web", "Labels": {"a": "b"}, "Mode": {"Global": {}}, "UpdateConfig": {"Parallelism": 2}, "RollbackConfig": {"Parallelism": 3},
+            {"Name": "web", "Labels": {"a": "b"}, "Mode": {"Global": {}}, "UpdateConfig": {"Parallelism": 2, "FailureAction": "pause", "Order": "stop-first"},
+             "RollbackConfig": {"Parallelism": 3, "FailureAction": "pause", "Order": "stop-first"},
              "EndpointSpec": {"Mode": "dnsrr", "Ports": [{"TargetPort": 80}]},
              "TaskTemplate": {"Runtime": "belt/exec", "ForceUpdate": 1, "LogDriver": {"Name": "local"}, "Networks": [{"Target": "n"}],
               "Resources": {"Limits": {"MemoryBytes": 1, "NanoCPUs": 2, "Pids": 3}, "Reservations": {"NanoCPUs": 1}},
@@ -70,6 +71,9 @@ class ServiceFieldsTest {
     private static void differEverywhere(Record full, Record blank)
             throws ReflectiveOperationException {
         for (RecordComponent component : full.getClass().getRecordComponents()) {
+            if (component.getName().equals("registryAuth")) {
+                continue; // it comes in a header
+            }
             assertThat(component.getAccessor().invoke(full))
                     .as(
                             "%s.%s: is it in ServiceField, the sample and the reader?",

@@ -10,8 +10,19 @@ import java.util.Map;
 /// @param driverOptions driver options
 public record NetworkAttachmentConfig(
         String target, List<String> aliases, Map<String, String> driverOptions) {
+    private static final Map<String, String> IMPLIED = Map.of("belt.implied", "true");
+
     public NetworkAttachmentConfig {
         aliases = List.copyOf(aliases);
         driverOptions = Map.copyOf(driverOptions);
+    }
+
+    /// The ingress network of a service of processes, which the leader adds to its spec. Clients neither send nor see it.
+    public static NetworkAttachmentConfig implied(String ingress) {
+        return new NetworkAttachmentConfig(ingress, List.of(), IMPLIED);
+    }
+
+    public boolean isImplied() {
+        return driverOptions.equals(IMPLIED);
     }
 }

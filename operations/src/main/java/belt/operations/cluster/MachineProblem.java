@@ -18,7 +18,7 @@ public enum MachineProblem implements ProblemCode {
     OWN_FOLDER("machine.own-folder", "Take the folder over with belt import docker-machine"),
     OWN_CERTIFICATES(
             "machine.own-certificates", "Leave the flag out: a cluster has a CA of its own"),
-    ALREADY("machine.already", "Continue: the machine is in that state"),
+    ALREADY("machine.already", "Do nothing: the machine is in that state"),
     NOT_RUNNING("machine.not-running", "Start it with belt machine start"),
     NOT_ACTIVE("machine.not-active", "Set DOCKER_HOST with belt machine env"),
     FILTER("machine.bad-filter", "Use driver=, state=, name=, label= or swarm="),

@@ -4,6 +4,7 @@ import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.TextFile;
+import belt.core.yaml.YamlValues;
 import belt.operations.invocation.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,10 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /// `accounts.yaml` in the operator's configuration folder:
 ///
@@ -54,15 +51,9 @@ public record AccountFile(Path path) {
         }
         Object root;
         try {
-            root = new Load(LoadSettings.builder().build()).loadFromString(text);
-        } catch (MarkedYamlEngineException e) {
-            String where =
-                    e.getProblemMark()
-                            .map(mark -> "line " + (mark.getLine() + 1) + ": ")
-                            .orElse("");
-            throw bad(where + e.getProblem(), e);
-        } catch (YamlEngineException e) {
-            throw bad(String.valueOf(e.getMessage()).lines().findFirst().orElse("no YAML"), e);
+            root = YamlValues.read(text);
+        } catch (YamlValues.Malformed e) {
+            throw bad((e.line() == 0 ? "" : "line " + e.line() + ": ") + e.getMessage(), e);
         }
         if (!(root instanceof Map<?, ?> map)) {
             throw bad("expected format and accounts");

@@ -6,12 +6,12 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.operations.api.Apis;
+import belt.operations.api.MachineNodes;
 import belt.operations.api.Polling;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.OperateProblem;
 import belt.operations.machine.ManagerRules;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,11 +66,7 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
         settle(
                 "node " + hostname + " is there",
                 () -> {
-                    // a recreated machine leaves its former node behind, which is down
-                    manager().nodes().stream()
-                            .filter(node -> node.hostname().equals(hostname))
-                            .max(Comparator.comparing(NodeSummary::ready))
-                            .ifPresent(found::set);
+                    MachineNodes.find(manager().nodes(), hostname).ifPresent(found::set);
                     return found.get() != null;
                 });
         change(

@@ -2,6 +2,7 @@ package belt.operations.power;
 
 import belt.client.NodeSummary;
 import belt.core.NaturalOrder;
+import belt.operations.api.MachineNodes;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.invocation.Invocation;
 import belt.operations.invocation.Risks;
@@ -234,7 +235,7 @@ public record Managers(
     }
 
     private Optional<NodeSummary> manager(String machine) {
-        return all().stream().filter(node -> node.hostname().equals(machine)).findFirst();
+        return MachineNodes.find(all(), machine);
     }
 
     private static boolean answers(NodeSummary node) {

@@ -5,6 +5,7 @@ import belt.core.BeltException;
 import belt.core.ShellWords;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
+import belt.operations.api.MachineNodes;
 import belt.operations.api.SwarmProblem;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.NodeLabels;
@@ -217,9 +218,8 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
 
     private static NodeSummary requireMember(NodeChanges nodes, Machine machine)
             throws InterruptedException {
-        return nodes.list().stream()
-                .filter(node -> node.hostname().equals(machine.name()) && node.ready())
-                .findFirst()
+        return MachineNodes.find(nodes.list(), machine.name())
+                .filter(NodeSummary::ready)
                 .orElseThrow(() ->
                         new BeltException.StillRunning(
                                 JoinProblem.NOT_JOINED, machine.name() + " is not ready yet"));

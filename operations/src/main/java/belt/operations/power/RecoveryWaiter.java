@@ -9,6 +9,7 @@ import belt.core.Outcome;
 import belt.core.RandomId;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
+import belt.operations.api.MachineNodes;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.NodeLabels;
 import belt.operations.cluster.OperateProblem;
@@ -114,7 +115,7 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean 
         try {
             Apis apis = Apis.of(clusterContext);
             ClusterClient client = apis.manager().client();
-            for (NodeSummary node : client.nodes()) {
+            for (NodeSummary node : MachineNodes.of(client.nodes()).values()) {
                 if (names.contains(node.hostname())) {
                     apis.changes(client).changeNode(node.id(), edit);
                 }

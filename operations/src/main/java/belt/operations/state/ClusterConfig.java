@@ -1,12 +1,10 @@
 package belt.operations.state;
 
 import belt.core.BeltException;
+import belt.core.yaml.YamlValues;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 
 /// A cluster's configuration: one top key, the provider, and its options below. It is readable by all and holds no
 /// secrets.
@@ -66,13 +64,9 @@ public record ClusterConfig(String driver, Map<String, String> options) {
     public static ClusterConfig parse(String text, String origin) {
         Object root;
         try {
-            root = new Load(LoadSettings.builder().setLabel(origin).build()).loadFromString(text);
-        } catch (MarkedYamlEngineException e) {
-            String where =
-                    e.getProblemMark()
-                            .map(mark -> ":" + (mark.getLine() + 1) + ":" + (mark.getColumn() + 1))
-                            .orElse("");
-            throw bad(origin + where + ": " + e.getProblem());
+            root = YamlValues.read(text);
+        } catch (YamlValues.Malformed e) {
+            throw bad(e.in(origin));
         }
         if (!(root instanceof Map<?, ?> map) || map.size() != 1) {
             throw bad(origin + ": expected one provider with its options below");

@@ -1,6 +1,7 @@
 package belt.operations.up;
 
 import belt.client.PublishedPort;
+import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
@@ -159,7 +160,19 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
                                 .ifPresent(ports::add);
                     }
                 });
-        return ClusterRules.published(PortRange.joined(ports), "published by belt up");
+        var rules =
+                new ArrayList<>(
+                        ClusterRules.published(PortRange.joined(ports), "published by belt up"));
+        file.services().stream()
+                .map(ClusterFile.Service::wanted)
+                .filter(each -> each.exec() && each.find(ServiceField.NETWORKS).isEmpty())
+                .flatMap(each -> each.ports().stream())
+                .filter(port -> !port.host())
+                .map(port -> port.protocol().equals("udp") ? Protocol.UDP : Protocol.TCP)
+                .distinct()
+                .map(ClusterRules::processes)
+                .forEach(rules::add);
+        return rules;
     }
 
     /// Wherever the service does not get such a port, the rule would expose what else listens there.

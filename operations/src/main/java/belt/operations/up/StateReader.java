@@ -8,6 +8,7 @@ import belt.client.ServiceSummary;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.api.Apis;
+import belt.operations.api.MachineNodes;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.HelloSource;
 import belt.operations.clusterfile.ClusterFile;
@@ -123,19 +124,15 @@ public final class StateReader {
     private static Map<String, CurrentState.PresentNode> nodes(
             ClusterClient manager, List<Apis.Reached> answering) {
         var nodes = new LinkedHashMap<String, CurrentState.PresentNode>();
-        for (NodeSummary node : manager.nodes()) {
-            // a recreated machine leaves its former node behind, which is down
-            CurrentState.PresentNode before = nodes.get(node.hostname());
-            if (before == null || !before.ready()) {
-                nodes.put(
-                        node.hostname(),
-                        new CurrentState.PresentNode(
-                                node.id(),
-                                node.role().equals("manager"),
-                                node.ready(),
-                                node.availability(),
-                                node.spec().textMap("Labels")));
-            }
+        for (NodeSummary node : MachineNodes.of(manager.nodes()).values()) {
+            nodes.put(
+                    node.hostname(),
+                    new CurrentState.PresentNode(
+                            node.id(),
+                            node.role().equals("manager"),
+                            node.ready(),
+                            node.availability(),
+                            node.spec().textMap("Labels")));
         }
         answering.stream()
                 .filter(each -> each.membership().equals("inactive"))

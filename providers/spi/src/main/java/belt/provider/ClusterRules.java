@@ -155,4 +155,15 @@ public final class ClusterRules {
     private static FirewallRule toManagers(int port, Source from, String why) {
         return new FirewallRule(Protocol.TCP, port, port, Members.MANAGERS, from, why);
     }
+
+    /// What the mesh needs to reach processes on other nodes' own networks, whose ports beltd takes from this range.
+    public static FirewallRule processes(Protocol protocol) {
+        return new FirewallRule(
+                protocol,
+                61_000,
+                64_999,
+                Members.ALL,
+                new Source.Cluster(Members.ALL),
+                "published processes");
+    }
 }

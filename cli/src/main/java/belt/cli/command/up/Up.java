@@ -5,7 +5,6 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
-import belt.cli.command.PlanInputs;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
@@ -13,7 +12,6 @@ import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.clusterfile.ClusterFile;
-import belt.operations.doctor.JoinCheck;
 import belt.operations.invocation.Risk;
 import belt.operations.invocation.Risks;
 import belt.operations.machine.Cost;
@@ -22,7 +20,6 @@ import belt.operations.machine.MachineOperations;
 import belt.operations.node.NodeBundles;
 import belt.operations.operation.OperationRecorder;
 import belt.operations.plan.PlannedChange;
-import belt.operations.service.Convergence;
 import belt.operations.stack.StackPlan;
 import belt.operations.state.ClusterState;
 import belt.operations.state.Workspace;
@@ -32,17 +29,17 @@ import belt.operations.up.ComposePart;
 import belt.operations.up.CpuCheck;
 import belt.operations.up.CurrentState;
 import belt.operations.up.Feasibility;
-import belt.operations.up.FileRules;
 import belt.operations.up.FileSites;
 import belt.operations.up.ReplacedNodes;
 import belt.operations.up.UnmanagedObjects;
 import belt.operations.up.UpRisks;
+import belt.operations.up.UpRounds;
 import belt.operations.up.UpRunner;
 import belt.operations.up.UpStep;
 import belt.provider.ProviderType;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// `belt up`.
 final class Up implements Command {
@@ -81,25 +78,22 @@ final class Up implements Command {
         if (fresh) {
             Feasibility.check(file, CurrentState.NOTHING); // before anything is made
         }
-        return Execution.planned(call, List::of)
-                .noting(() ->
-                        print(call, file, compose, compared(call, file, compose, fresh), needs))
-                .exit(() -> {
-                    for (ProviderType provider : needs) {
-                        HostRequirements.of(provider).requireNoBlocker(call.invocation(), provider);
-                    }
-                    ClusterContext clusterContext =
-                            ClusterContext.of(
-                                    call.invocation(),
-                                    fresh ? begin(call, file) : existing(call, file));
-                    try (var _ = call.interrupts().during(call.again());
-                            var _ =
-                                    MachineOperations.lock(
-                                            clusterContext, FileArgument.holder(call))) {
-                        Apis apis = Apis.of(clusterContext);
-                        return run(call, file, compose, clusterContext, apis, needs, fresh);
-                    }
-                });
+        Execution execution =
+                call.planning()
+                        ? planned(call, file, compose, compared(call, file, compose, fresh), needs)
+                        : Execution.of(call, List.of()); // a run compares once it has the lock
+        return execution.exit(() -> {
+            for (ProviderType provider : needs) {
+                HostRequirements.of(provider).requireNoBlocker(call.invocation(), provider);
+            }
+            ClusterContext clusterContext =
+                    ClusterContext.of(
+                            call.invocation(), fresh ? begin(call, file) : existing(call, file));
+            try (var _ = call.interrupts().during(call.again());
+                    var _ = MachineOperations.lock(clusterContext, FileArgument.holder(call))) {
+                return run(call, file, compose, clusterContext, needs, fresh);
+            }
+        });
     }
 
     private static String noCost(ClusterFile file) {
@@ -130,65 +124,33 @@ final class Up implements Command {
             ClusterFile file,
             ComposePart compose,
             ClusterContext clusterContext,
-            Apis apis,
             List<ProviderType> needs,
             boolean fresh)
             throws InterruptedException {
-        boolean nothing = true;
-        var joined = new ArrayList<String>();
-        boolean whole = false;
-        for (boolean first = true; !whole; first = false) {
-            Comparison agreed =
-                    agreed(call, file, compose, clusterContext, apis, needs, fresh && first, first);
-            nothing &= agreed.isEmpty();
-            whole = agreed.whole() || agreed.steps().isEmpty();
-            if (agreed.stacksFirst()) {
-                compose.run(apis);
-            }
-            if (!agreed.steps().isEmpty()) {
-                try (Progress progress = call.progress("up")) {
-                    recorder(call, clusterContext)
-                            .run(
-                                    progress,
-                                    recorded ->
-                                            new UpRunner(
-                                                            clusterContext,
-                                                            new ClusterChanges(
-                                                                    clusterContext, apis, recorded),
-                                                            recorded,
-                                                            compose.runsHello(),
-                                                            call.again())
-                                                    .run(agreed.steps()));
-                }
-            }
-            if (!agreed.stacks().isEmpty()) {
-                compose.run(apis);
-            }
-            joined.addAll(joined(agreed.steps()));
-        }
-        new FileRules(file, compose, clusterContext).finish(apis);
-        JoinCheck paths = JoinCheck.start(clusterContext, apis, joined);
-        try (Progress progress = call.progress("up")) {
-            new Convergence(call.invocation(), apis)
-                    .await(compose.allServices(), progress, nothing);
-        }
-        paths.report();
-        if (nothing && !call.out().structured()) {
+        Apis apis = Apis.of(clusterContext);
+        boolean changed =
+                new UpRounds(
+                                file,
+                                compose,
+                                clusterContext,
+                                new OperationRecorder(
+                                        clusterContext, call.again(), call.interrupts()::cancelled),
+                                () -> call.progress("up"))
+                        .run(first ->
+                                agreed(
+                                        call,
+                                        file,
+                                        compose,
+                                        clusterContext,
+                                        apis,
+                                        needs,
+                                        fresh && first,
+                                        first));
+        if (!changed && !call.out().structured()) {
             call.out().line("nothing to do");
         }
-        UpSummary.show(call, file, compose, clusterContext, apis, !nothing);
+        UpSummary.show(call, file, compose, clusterContext, apis, changed);
         return Exit.DONE;
-    }
-
-    private static OperationRecorder recorder(Call call, ClusterContext clusterContext) {
-        return new OperationRecorder(clusterContext, call.again(), call.interrupts()::cancelled);
-    }
-
-    private static List<String> joined(List<UpStep> steps) {
-        return steps.stream()
-                .filter(UpStep.Join.class::isInstance)
-                .flatMap(step -> ((UpStep.Join) step).names().stream())
-                .toList();
     }
 
     /// The plan, once the operator has agreed to it and this host meets its requirements. Otherwise a new cluster is
@@ -315,34 +277,39 @@ final class Up implements Command {
                                 "packages", "on this host: " + String.join(", ", names), ""));
     }
 
-    private static void print(
+    private static Execution planned(
             Call call,
             ClusterFile file,
             ComposePart compose,
             Comparison plan,
             List<ProviderType> needs) {
-        PlanInputs.add(
-                plan.whole()
-                        ? plan.stacks().stream().map(StackPlan::specs).toList()
-                        : compose.specs());
-        PlanInputs.add(
-                file.services().stream()
-                        .map(each -> each.wanted().json())
-                        .toList()); // with what env_file holds
         if (plan.isEmpty() && plan.waiting().isEmpty()) {
             call.out().remark("nothing to do");
         }
-        packages(missing(needs, compose, plan.steps())).forEach(call.out()::plan);
-        plan.planned().forEach(call.out()::plan);
-        confirmRisks(call, plan.risks());
-        if (plan.isEmpty()) {
-            plan.waiting().forEach(call.out()::plan);
-        }
-        if (!plan.whole()) {
-            call.out().say(REST);
-        }
-        UnmanagedObjects.planned(file, plan.currentState()).forEach(call.out()::plan);
-        ReplacedNodes.notices(file, plan.currentState()).forEach(call.out()::warn);
+        List<PlannedChange> changes =
+                Stream.of(
+                                packages(missing(needs, compose, plan.steps())),
+                                plan.planned(),
+                                plan.isEmpty() ? plan.waiting() : List.<PlannedChange>of(),
+                                UnmanagedObjects.planned(file, plan.currentState()))
+                        .flatMap(List::stream)
+                        .toList();
+        return Execution.of(call, changes)
+                .binding(
+                        plan.whole()
+                                ? plan.stacks().stream().map(StackPlan::specs).toList()
+                                : compose.specs())
+                .binding(
+                        file.services().stream()
+                                .map(each -> each.wanted().json())
+                                .toList()) // with what an env_file holds
+                .noting(() -> {
+                    confirmRisks(call, plan.risks());
+                    if (!plan.whole()) {
+                        call.out().say(REST);
+                    }
+                    ReplacedNodes.notices(file, plan.currentState()).forEach(call.out()::warn);
+                });
     }
 
     private static ClusterState existing(Call call, ClusterFile file) {

@@ -55,7 +55,7 @@ public final class ExecExecutor implements Executor, AutoCloseable {
         this.layout = CgroupLayout.detect(MountTable.own());
         this.startLimiter = startLimiter;
         this.watch = new ExecWatch(timer, clock);
-        this.network = new ExecNetwork(networks);
+        this.network = new ExecNetwork(networks, new ProcessPorts());
     }
 
     @Override

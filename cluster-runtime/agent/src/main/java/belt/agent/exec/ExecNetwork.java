@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 /// node's.
 ///
 /// @param networks null if processes always use the node's network
-record ExecNetwork(@Nullable TaskNetworks networks) {
+/// @param ports for those that do
+record ExecNetwork(@Nullable TaskNetworks networks, ProcessPorts ports) {
     private static final Logger LOG = LoggerFactory.getLogger(ExecNetwork.class);
     private static final Path HOST_RESOLVER = Path.of("/etc/resolv.conf");
 
@@ -36,7 +37,7 @@ record ExecNetwork(@Nullable TaskNetworks networks) {
 
     /// Chooses the task's ports on the node.
     ExecPorts choosePorts(TaskWork work) {
-        return isOwn(work) ? ExecPorts.chooseOnNode(work) : ExecPorts.choose(work);
+        return isOwn(work) ? ExecPorts.chooseOnNode(work) : ExecPorts.choose(work, ports);
     }
 
     /// The ports on which the process has to listen.
@@ -49,13 +50,13 @@ record ExecNetwork(@Nullable TaskNetworks networks) {
         if (networks == null || !isOwn(work)) {
             return Optional.empty();
         }
-        List<HostPort> ports =
+        List<HostPort> forwarded =
                 onNode.ports().stream()
                         .filter(port -> port.mode() == PublishMode.HOST)
                         .map(port -> new HostPort(port.protocol(), port.published(), port.target()))
                         .toList();
         return Optional.of(
-                networks.join(new Place(work.id().value(), work.task().attachments(), ports)));
+                networks.join(new Place(work.id().value(), work.task().attachments(), forwarded)));
     }
 
     /// The process's `/etc/resolv.conf`.

@@ -28,7 +28,7 @@ record ExecPorts(List<PortConfig> ports) {
     }
 
     /// Chooses ports that are free at the moment.
-    static ExecPorts choose(TaskWork work) {
+    static ExecPorts choose(TaskWork work, ProcessPorts free) {
         var chosen = new ArrayList<PortConfig>();
         for (PortConfig port : work.ports()) {
             boolean given = port.mode() == PublishMode.HOST && port.published() != 0;
@@ -41,7 +41,11 @@ record ExecPorts(List<PortConfig> ports) {
             if (given) {
                 chosen.add(port);
             } else if (!known) {
-                chosen.add(port.withPublished(freePort()));
+                chosen.add(
+                        port.withPublished(
+                                port.mode() == PublishMode.INGRESS
+                                        ? free.next().orElseGet(ExecPorts::freePort)
+                                        : freePort()));
             }
         }
         return new ExecPorts(chosen);

@@ -1,13 +1,17 @@
 package belt.control.ops;
 
+import belt.model.EndpointSpec;
 import belt.model.Network;
 import belt.model.NetworkAttachment;
 import belt.model.NetworkAttachmentConfig;
+import belt.model.PublishMode;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.model.TaskRuntime;
 import belt.store.SpecNetworks;
 import belt.store.View;
+import java.util.ArrayList;
 import java.util.List;
 
 /// The networks that a service refers to. Specs are stored with their ids; networks that exist on every node keep their
@@ -19,15 +23,31 @@ final class NetworkReferences {
     ///
     /// @throws belt.core.BeltException.NotFound if a network does not exist
     static ServiceSpec resolve(View view, ServiceSpec spec) {
-        List<NetworkAttachmentConfig> networks = spec.task().networks();
-        return networks.isEmpty()
-                ? spec
-                : spec.withTask(
-                        spec.task()
-                                .withNetworks(
-                                        networks.stream()
-                                                .map(each -> resolve(view, each))
-                                                .toList()));
+        if (spec.task().networks().isEmpty()) {
+            return spec;
+        }
+        var networks = new ArrayList<NetworkAttachmentConfig>();
+        spec.task().networks().stream()
+                .filter(each -> !each.isImplied())
+                .forEach(each -> networks.add(resolve(view, each)));
+        if (publishesFromOwnNamespace(spec)) {
+            networks.add(
+                    NetworkAttachmentConfig.implied(
+                            view.ingress().orElseThrow(SwarmTexts::noIngress).id()));
+        }
+        return spec.withTask(spec.task().withNetworks(networks));
+    }
+
+    /// Such processes are reached like containers. The spec has to say so: the store gives out addresses when it applies the log,
+    /// and must do the same for an entry whatever its version is.
+    private static boolean publishesFromOwnNamespace(ServiceSpec spec) {
+        EndpointSpec endpoint = spec.endpoint();
+        return spec.task().runtime() == TaskRuntime.EXEC
+                && endpoint != null
+                && endpoint.ports().stream().anyMatch(port -> port.mode() == PublishMode.INGRESS)
+                && spec.task().networks().stream()
+                        .anyMatch(each ->
+                                !each.isImplied() && !SpecNetworks.isOnEveryNode(each.target()));
     }
 
     private static NetworkAttachmentConfig resolve(View view, NetworkAttachmentConfig wanted) {

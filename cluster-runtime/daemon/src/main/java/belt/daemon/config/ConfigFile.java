@@ -2,6 +2,7 @@ package belt.daemon.config;
 
 import belt.core.BeltException;
 import belt.core.Nearest;
+import belt.core.yaml.YamlValues;
 import belt.model.Location;
 import belt.net.Cidr;
 import java.io.IOException;
@@ -12,9 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /// Reads `beltd.yaml`. An unknown key is an error that names the nearest known one.
 public final class ConfigFile {
@@ -60,12 +58,9 @@ public final class ConfigFile {
     public static DaemonConfig parse(Path file, String text) {
         Object root;
         try {
-            root =
-                    new Load(LoadSettings.builder().setLabel(file.toString()).build())
-                            .loadFromString(text);
-        } catch (YamlEngineException e) {
-            throw new BeltException.InvalidInput(
-                    DaemonProblem.CONFIG, String.valueOf(e.getMessage()).strip(), e);
+            root = YamlValues.read(text);
+        } catch (YamlValues.Malformed e) {
+            throw new BeltException.InvalidInput(DaemonProblem.CONFIG, e.in(file.toString()), e);
         }
         if (!(root instanceof Map<?, ?> map)) {
             throw new BeltException.InvalidInput(DaemonProblem.CONFIG, file + " holds no keys");

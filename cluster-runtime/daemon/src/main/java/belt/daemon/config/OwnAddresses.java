@@ -3,6 +3,7 @@ package belt.daemon.config;
 import belt.core.AddressScope;
 import belt.core.BeltException;
 import belt.core.BeltException.InvalidInput;
+import belt.core.yaml.YamlValues;
 import belt.model.Location;
 import belt.net.Cidr;
 import java.io.IOException;
@@ -14,9 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /// The addresses by which other nodes reach this one. `beltd.yaml` names one; `swarm init` and `swarm join` may choose
 /// others for their membership, which are stored in `addresses.yaml` in the state folder.
@@ -301,16 +299,14 @@ public final class OwnAddresses {
             return usual;
         }
         try {
-            Object root =
-                    new Load(LoadSettings.builder().setLabel(file().toString()).build())
-                            .loadFromString(Files.readString(file()));
+            Object root = YamlValues.read(Files.readString(file()));
             if (root instanceof Map<?, ?> map
                     && map.get(ADVERTISE) instanceof String advertise
                     && map.get(DATA_PATH) instanceof String dataPath) {
                 return new Choice(advertise, dataPath);
             }
             throw new InvalidInput(DaemonProblem.CONFIG, file() + " names no addresses");
-        } catch (IOException | YamlEngineException e) {
+        } catch (IOException | YamlValues.Malformed e) {
             throw new InvalidInput(
                     DaemonProblem.CONFIG, file() + " cannot be read: " + e.getMessage(), e);
         }

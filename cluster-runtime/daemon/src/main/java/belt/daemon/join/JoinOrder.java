@@ -2,6 +2,7 @@ package belt.daemon.join;
 
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.yaml.YamlValues;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.DaemonProblem;
 import java.io.IOException;
@@ -10,9 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /// `join.yaml` in the state folder, written by the machine's first boot: the request to join a cluster without a login
 /// on the machine. It is executed at every start until it has succeeded, and then removed.
@@ -35,9 +33,7 @@ public record JoinOrder(List<String> managers, Secret ticket) {
             return Optional.empty();
         }
         try {
-            Object root =
-                    new Load(LoadSettings.builder().setLabel(file.toString()).build())
-                            .loadFromString(Files.readString(file));
+            Object root = YamlValues.read(Files.readString(file));
             if (root instanceof Map<?, ?> map
                     && map.get("managers") instanceof List<?> managers
                     && !managers.isEmpty()
@@ -49,7 +45,7 @@ public record JoinOrder(List<String> managers, Secret ticket) {
             }
             throw new BeltException.InvalidInput(
                     DaemonProblem.CONFIG, file + " names no managers or no ticket");
-        } catch (IOException | YamlEngineException e) {
+        } catch (IOException | YamlValues.Malformed e) {
             throw new BeltException.InvalidInput(
                     DaemonProblem.CONFIG, file + " cannot be read: " + e.getMessage(), e);
         }

@@ -25,7 +25,10 @@ final class TaskSpecJson {
                 });
         restart(o, task.restart());
         placement(o, task.placement());
-        o.arrayIfAny("Networks", task.networks(), TaskSpecJson::network);
+        o.arrayIfAny(
+                "Networks",
+                task.networks().stream().filter(each -> !each.isImplied()).toList(),
+                TaskSpecJson::network);
         logDriver(o, "LogDriver", task.logDriver());
         o.number("ForceUpdate", task.forceUpdate());
         if (task.runtime() == TaskRuntime.EXEC) {

@@ -181,6 +181,7 @@ record MeshRules(NetworkTable table, Host host, NetworkDelivery ingress) {
         NetworkTable.Targets targets = table.targets(port);
         var tasks = new ArrayList<String>();
         var nodes = new ArrayList<String>();
+        var own = new ArrayList<Integer>();
         for (String address : DesiredState.addresses(targets.endpoints(), family)) {
             tasks.add(reachable(address) + " . " + port.target());
         }
@@ -191,18 +192,27 @@ record MeshRules(NetworkTable table, Host host, NetworkDelivery ingress) {
             }
             if (MeshEntrance.isOnIngress(port, each)) {
                 tasks.add(reachable(each.address()) + " . " + each.port());
+            } else if (protocol.equals("udp") && each.address().equals(host.address())) {
+                own.add(each.port());
             } else {
                 nodes.add(each.address() + " . " + each.port());
             }
         }
         String redirect = " meta l4proto " + protocol + " dnat to ";
         var rules = new ArrayList<String>();
+        if (family.equals("ip") && !(nodes.isEmpty() && own.isEmpty())) {
+            // 127.0.0.1 cannot leave by the node's links: the process that holds the port replies
+            rules.add("ip daddr 127.0.0.0/8 return");
+        }
+        // The address stays: on a node with several, a UDP socket replies from the one that faces
+        // the client.
+        int left = tasks.size() + nodes.size() + own.size();
+        for (int process : own) {
+            String share = left == 1 ? "" : "numgen inc mod " + left + " == 0 ";
+            rules.add(share + "meta l4proto udp dnat to :" + process);
+            left--;
+        }
         if (!nodes.isEmpty()) {
-            if (family.equals("ip")) {
-                // 127.0.0.1 cannot leave by the node's links: the process that holds the port
-                // replies
-                rules.add("ip daddr 127.0.0.0/8 return");
-            }
             int all = tasks.size() + nodes.size();
             String share =
                     tasks.isEmpty() ? "" : "numgen inc mod " + all + " >= " + tasks.size() + " ";

@@ -1,0 +1,36 @@
+package belt.agent.exec;
+
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.ServerSocket;
+import java.util.OptionalInt;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+/// Gives out the ports at which the mesh reaches processes on the node's network. They lie in a range that a cloud's firewall
+/// can open between the nodes, and come in turn, since a process binds its port only later. Thread-safe.
+final class ProcessPorts {
+    private static final int FIRST = 61_000;
+    private static final int COUNT = 4_000;
+
+    private final AtomicInteger turn =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));
+
+    /// One that is free for TCP and UDP at the moment; empty if none is.
+    OptionalInt next() {
+        return IntStream.range(0, COUNT)
+                .map(_ -> FIRST + Math.floorMod(turn.incrementAndGet(), COUNT))
+                .filter(ProcessPorts::isFree)
+                .findFirst();
+    }
+
+    private static boolean isFree(int port) {
+        try (var _ = new ServerSocket(port);
+                var _ = new DatagramSocket(port)) {
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package belt.operations.up;
+
+import belt.operations.Progress;
+import belt.operations.api.Apis;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.clusterfile.ClusterFile;
+import belt.operations.doctor.JoinCheck;
+import belt.operations.operation.OperationRecorder;
+import belt.operations.service.Convergence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// Compares and applies until the cluster is as its file says, and waits for its services. It takes a second round if the managers
+/// had to be brought back first.
+///
+/// @param display opens a display of progress
+public record UpRounds(
+        ClusterFile file,
+        ComposePart compose,
+        ClusterContext clusterContext,
+        OperationRecorder recorder,
+        Supplier<Progress> display) {
+    /// Compares, and returns the result once the operator has agreed to it.
+    @FunctionalInterface
+    public interface Agreement {
+        Comparison ask(boolean firstRound) throws InterruptedException;
+    }
+
+    /// @return whether anything was changed
+    public boolean run(Agreement agreement) throws InterruptedException {
+        Apis apis = Apis.of(clusterContext);
+        boolean nothing = true;
+        var joined = new ArrayList<String>();
+        boolean whole = false;
+        for (boolean first = true; !whole; first = false) {
+            Comparison agreed = agreement.ask(first);
+            nothing &= agreed.isEmpty();
+            whole = agreed.whole() || agreed.steps().isEmpty();
+            apply(agreed, apis);
+            joined.addAll(joined(agreed.steps()));
+        }
+        new FileRules(file, compose, clusterContext).finish(apis);
+        JoinCheck paths = JoinCheck.start(clusterContext, apis, joined);
+        try (Progress progress = display.get()) {
+            new Convergence(clusterContext.invocation(), apis)
+                    .await(compose.allServices(), progress, nothing);
+        }
+        paths.report();
+        return !nothing;
+    }
+
+    private void apply(Comparison agreed, Apis apis) throws InterruptedException {
+        if (agreed.stacksFirst()) {
+            compose.run(apis);
+        }
+        if (!agreed.steps().isEmpty()) {
+            try (Progress progress = display.get()) {
+                recorder.run(
+                        progress,
+                        recorded ->
+                                new UpRunner(
+                                                clusterContext,
+                                                new ClusterChanges(clusterContext, apis, recorded),
+                                                recorded,
+                                                compose.runsHello(),
+                                                recorder.command())
+                                        .run(agreed.steps()));
+            }
+        }
+        if (!agreed.stacks().isEmpty()) {
+            compose.run(apis);
+        }
+    }
+
+    private static List<String> joined(List<UpStep> steps) {
+        return steps.stream()
+                .filter(UpStep.Join.class::isInstance)
+                .flatMap(step -> ((UpStep.Join) step).names().stream())
+                .toList();
+    }
+}
