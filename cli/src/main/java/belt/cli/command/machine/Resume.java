@@ -19,6 +19,8 @@ import belt.operations.machine.AfterCreation;
 import belt.operations.machine.CreationOperations;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.operation.ClusterOperation;
+import belt.operations.operation.OperationRecords;
 import belt.operations.power.InterruptedUpgrades;
 import belt.operations.power.ManagerUpgradePlan;
 import belt.operations.power.Managers;
@@ -82,6 +84,9 @@ final class Resume implements Command {
             if (chosen.isEmpty()) {
                 List<NodeSummary> nodes = undo ? List.of() : nodes(call);
                 InterruptedUpgrades.drained(nodes).forEach(call.out()::warn);
+                if (!nodes.isEmpty()) {
+                    sayInterrupted(call);
+                }
                 List<String> halfway = ManagerUpgradePlan.interrupted(nodes);
                 if (halfway.isEmpty()) {
                     call.out().nothingToDo();
@@ -107,6 +112,22 @@ final class Resume implements Command {
             }
         }
         return Exit.DONE;
+    }
+
+    /// What else `belt op ls` lists as interrupted.
+    private static void sayInterrupted(Call call) throws InterruptedException {
+        for (ClusterOperation each :
+                new OperationRecords(call.apis()).list(call.io().clock().instant())) {
+            if (each.state() == ClusterOperation.State.INTERRUPTED) {
+                call.out()
+                        .warn(
+                                "'"
+                                        + each.command()
+                                        + "' was interrupted: belt op attach "
+                                        + each.id()
+                                        + " continues it");
+            }
+        }
     }
 
     /// They know of an upgrade that was cut short, on whatever host it ran.

@@ -13,10 +13,12 @@ import belt.core.Deadline;
 import belt.core.ShellWords;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
+import belt.operations.cluster.ClusterContext;
 import belt.operations.invocation.Risk;
 import belt.operations.join.CaRotation;
 import belt.operations.operation.ClusterOperation;
 import belt.operations.operation.ClusterOperation.State;
+import belt.operations.operation.OpenCreates;
 import belt.operations.operation.OperationProblem;
 import belt.operations.operation.OperationRecords;
 import belt.operations.service.Convergence;
@@ -52,10 +54,15 @@ record OpAttach(CommandRunner runner) implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        ClusterOperation operation;
+        Optional<ClusterOperation> create =
+                OpenCreates.find(
+                        ClusterContext.of(call.invocation(), call.cluster()), call.argument(0));
+        if (create.isPresent()) {
+            return resume(call, create.get()); // one that still runs holds the lock
+        }
         Apis apis = call.apis();
         var records = new OperationRecords(apis);
-        operation = records.require(call.argument(0), now(call));
+        ClusterOperation operation = records.require(call.argument(0), now(call));
         if (operation.seen() == null) {
             followManagers(call, apis, operation);
             call.out().result(Result.of("operation", operation.id(), State.DONE.word()));
@@ -75,7 +82,7 @@ record OpAttach(CommandRunner runner) implements Command {
                     .withRemedy(operation.command());
         }
         if (operation.state() == State.INTERRUPTED) {
-            return goOn(call, operation);
+            return resume(call, operation);
         }
         call.out().result(Result.of("operation", operation.id(), operation.state().word()));
         return Exit.DONE;
@@ -143,12 +150,12 @@ record OpAttach(CommandRunner runner) implements Command {
         return apis.manager().client().requireService(service).updateState().startsWith("rollback");
     }
 
-    private int goOn(Call call, ClusterOperation operation) {
+    private int resume(Call call, ClusterOperation operation) {
         call.prompt()
                 .confirm(
                         "%s was interrupted%s. Continue '%s' here?"
                                 .formatted(
-                                        operation.who(),
+                                        operation.who().isEmpty() ? "A create" : operation.who(),
                                         operation.progress().isEmpty()
                                                 ? ""
                                                 : " at '" + operation.progress() + "'",

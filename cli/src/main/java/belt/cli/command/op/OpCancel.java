@@ -8,7 +8,9 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
+import belt.operations.cluster.ClusterContext;
 import belt.operations.operation.ClusterOperation;
+import belt.operations.operation.OpenCreates;
 import belt.operations.operation.OperationProblem;
 import belt.operations.operation.OperationRecords;
 import belt.operations.plan.PlannedChange;
@@ -32,6 +34,16 @@ final class OpCancel implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        String id = call.argument(0);
+        if (OpenCreates.find(ClusterContext.of(call.invocation(), call.cluster()), id)
+                .isPresent()) {
+            throw new BeltException.Refused(
+                            OperationProblem.NOT_CANCELLABLE,
+                            "operation "
+                                    + id
+                                    + " is a create: ending it means removing its machines")
+                    .withRemedy("belt rollback " + id);
+        }
         Apis apis = call.apis();
         var records = new OperationRecords(apis);
         ClusterOperation operation = records.require(call.argument(0), call.io().clock().instant());

@@ -5,13 +5,16 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.View;
+import belt.core.BeltException;
 import belt.core.Durations;
+import belt.operations.cluster.ClusterContext;
 import belt.operations.operation.ClusterOperation;
+import belt.operations.operation.OpenCreates;
 import belt.operations.operation.OperationRecords;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +34,19 @@ final class OpLs implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         Instant now = call.io().clock().instant();
-        List<ClusterOperation> all = new OperationRecords(call.apis()).list(now);
+        var all =
+                new ArrayList<>(
+                        OpenCreates.of(ClusterContext.of(call.invocation(), call.cluster())));
+        try {
+            all.addAll(new OperationRecords(call.apis()).list(now));
+        } catch (BeltException.Unreachable
+                | BeltException.NotFound
+                | BeltException.MissingCredentials e) {
+            if (all.isEmpty()) {
+                throw e;
+            }
+            call.out().warn("only creates are listed: " + e.getMessage());
+        }
         call.out().list(view(now), all);
         if (all.isEmpty() && call.io().terminals().out()) {
             call.out().say("nothing is under way");
