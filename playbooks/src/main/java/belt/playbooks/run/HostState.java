@@ -196,10 +196,6 @@ final class HostState {
         return notified.remove(handler);
     }
 
-    boolean isNotified(Task handler) {
-        return notified.contains(handler);
-    }
-
     void count(Outcome outcome) {
         switch (outcome) {
             case OK, IGNORED -> ok++;

@@ -34,8 +34,4 @@ public record Timers(
     public Timers withElections(RaftSettings.Elections other) {
         return new Timers(other, raftPauses, dispatcher, reconnects, roleRetry, leaderWait);
     }
-
-    public Timers withLeaderWait(Duration other) {
-        return new Timers(elections, raftPauses, dispatcher, reconnects, roleRetry, other);
-    }
 }
