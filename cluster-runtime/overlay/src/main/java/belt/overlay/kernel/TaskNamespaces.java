@@ -17,8 +17,8 @@ import java.util.function.Function;
 /// Network namespaces of tasks that are plain processes: an interface for each network, and `out0` for external access
 /// through the node.
 final class TaskNamespaces {
-    /// Replies from an address on the ingress network leave through its gateway, which has the route to the client.
-    private static final String INGRESS_ROUTES = "77";
+    /// Replies from the address of `out0` leave there, also where the default route is the ingress network's.
+    private static final String OWN_ROUTES = "77";
 
     private static final String READY = "belt ready";
 
@@ -119,6 +119,7 @@ final class TaskNamespaces {
         }
     }
 
+    /// By the default route, as in a container: a UDP socket that is bound to no address takes its source from the route.
     private void answerThroughGateway(
             String place, String name, List<String> addresses, NetworkDelivery network)
             throws InterruptedException {
@@ -129,18 +130,14 @@ final class TaskNamespaces {
                             .findFirst();
             if (subnet.isPresent()) {
                 String family = address.indexOf(':') < 0 ? "-4" : "-6";
-                String table = " dev " + name + " table " + INGRESS_ROUTES;
-                run(place, "ip " + family + " route add " + subnet.get().range() + table);
                 run(
                         place,
                         "ip "
                                 + family
                                 + " route add default via "
                                 + subnet.get().gateway()
-                                + table);
-                run(
-                        place,
-                        "ip " + family + " rule add from " + address + " lookup " + INGRESS_ROUTES);
+                                + " dev "
+                                + name);
             }
         }
     }
@@ -171,7 +168,9 @@ final class TaskNamespaces {
                 List.of(
                         "addr add " + link.address() + " peer " + node + "/32 dev out0",
                         "link set dev out0 up",
-                        "route add default via " + node + " dev out0"));
+                        "route add default via " + node + " dev out0 metric 100",
+                        "route add default via " + node + " dev out0 table " + OWN_ROUTES,
+                        "rule add from " + link.address() + " lookup " + OWN_ROUTES));
         host.in(
                 Host.NODE,
                 () -> {
