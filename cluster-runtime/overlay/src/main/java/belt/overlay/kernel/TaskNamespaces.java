@@ -6,6 +6,7 @@ import belt.linux.Command;
 import belt.linux.Sysctl;
 import belt.model.Network.Subnet;
 import belt.model.NetworkAttachment;
+import belt.model.Protocol;
 import belt.net.Cidr;
 import belt.overlay.kernel.TaskNetworks.Joined;
 import java.util.ArrayList;
@@ -171,6 +172,7 @@ final class TaskNamespaces {
                         "route add default via " + node + " dev out0 metric 100",
                         "route add default via " + node + " dev out0 table " + OWN_ROUTES,
                         "rule add from " + link.address() + " lookup " + OWN_ROUTES));
+        answerHostPortsAtTheNode(place, task.ports());
         host.in(
                 Host.NODE,
                 () -> {
@@ -180,6 +182,26 @@ final class TaskNamespaces {
                     return name;
                 });
         ports.write();
+    }
+
+    /// A UDP socket that is bound to no address would reply by the default route. The routes to its networks still count.
+    private void answerHostPortsAtTheNode(String place, List<TaskNetworks.HostPort> forwarded)
+            throws InterruptedException {
+        var rules = new ArrayList<String>();
+        forwarded.stream()
+                .filter(port -> port.protocol() == Protocol.UDP)
+                .map(TaskNetworks.HostPort::target)
+                .distinct()
+                .forEach(port ->
+                        rules.add(
+                                "rule add priority 101 ipproto 17 sport "
+                                        + port
+                                        + " lookup "
+                                        + OWN_ROUTES));
+        if (!rules.isEmpty()) {
+            rules.add("rule add priority 100 lookup main suppress_prefixlength 0");
+            host.batch(place, "ip", rules);
+        }
     }
 
     private static void requireFree(TaskNetworks.HostPort port, List<HostLink> others) {
