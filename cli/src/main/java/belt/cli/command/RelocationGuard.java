@@ -38,7 +38,11 @@ public record RelocationGuard(Call call, Relocation relocation) {
                     }
                     Risks.refused(
                             call.invocation(),
-                            refusal.getMessage() + ": " + refusal.remedy().orElseThrow());
+                            refusal.getMessage()
+                                    + "; "
+                                    + refusal.detail().orElseThrow()
+                                    + " "
+                                    + refusal.remedy().orElseThrow());
                 });
         ask();
     }

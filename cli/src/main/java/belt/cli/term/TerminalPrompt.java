@@ -71,7 +71,10 @@ public record TerminalPrompt(Io io, boolean yes, List<Risk> accepted) implements
             String flags = yes ? "--accept-risk " + risk.word() : "-y --accept-risk " + risk.word();
             throw new BeltException.Refused(
                             RequestProblem.RISK,
-                            "the risk " + risk.word() + " was not accepted: " + question)
+                            "the risk "
+                                    + risk.word()
+                                    + " was not accepted: "
+                                    + question.replace("; continue?", ""))
                     .withDetail(flags + " accepts it; -y alone does not");
         }
         if (!ask(question)) {

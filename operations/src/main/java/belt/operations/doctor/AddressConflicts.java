@@ -33,7 +33,16 @@ record AddressConflicts(List<ExaminedNode> nodes, Map<String, String> silent) {
         var macs = new TreeSet<String>();
         site.forEach(each ->
                 macs.addAll(each.ways().report().claims().getOrDefault(address, List.of())));
-        boolean several = macs.size() > 1;
+        // to one node: each may get its answers from a router of its own
+        boolean several =
+                site.stream()
+                        .anyMatch(each ->
+                                each.ways()
+                                                .report()
+                                                .claims()
+                                                .getOrDefault(address, List.of())
+                                                .size()
+                                        > 1);
         holders.forEach(each -> each.ways().report().macs().forEach(macs::remove));
         Optional<ExaminedNode> second =
                 holders.stream()

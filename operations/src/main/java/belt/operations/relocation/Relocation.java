@@ -24,7 +24,7 @@ public record Relocation(List<Data> data, List<Stranded> stranded, String doubt)
 
     /// Data that a service has on a node and will not have elsewhere.
     public record Data(LocalMount mount, String service, String node) {
-        private PlannedChange planned() {
+        private PlannedChange planned(boolean stops) {
             return PlannedChange.update(
                     mount.type(),
                     mount.source(),
@@ -32,7 +32,7 @@ public record Relocation(List<Data> data, List<Stranded> stranded, String doubt)
                             + node
                             + ": service "
                             + service
-                            + " continues without its content");
+                            + (stops ? " stops" : " continues without its content"));
         }
 
         private String text() {
@@ -91,7 +91,20 @@ public record Relocation(List<Data> data, List<Stranded> stranded, String doubt)
         Comparator<PlannedChange> order =
                 Comparator.comparing(PlannedChange::line, NaturalOrder.INSTANCE);
         return Stream.concat(
-                        data.stream().map(Data::planned).sorted(order),
+                        data.stream()
+                                .map(each ->
+                                        each.planned(
+                                                stranded.stream()
+                                                        .anyMatch(tasks ->
+                                                                tasks.service()
+                                                                                .equals(
+                                                                                        each
+                                                                                                .service())
+                                                                        && tasks.node()
+                                                                                .equals(
+                                                                                        each
+                                                                                                .node()))))
+                                .sorted(order),
                         stranded.stream().map(Stranded::planned).sorted(order))
                 .toList();
     }
@@ -114,7 +127,7 @@ public record Relocation(List<Data> data, List<Stranded> stranded, String doubt)
                                         ServiceProblem.NO_ROOM,
                                         first.node() + ": " + first.describe())
                                 .withDetail(
-                                        "its tasks continue; to stop them until the node is active again:")
+                                        "its tasks keep running; to stop them until the node is active again:")
                                 .withRemedy(
                                         "belt node update --availability drain " + first.node()));
     }

@@ -180,6 +180,7 @@ class WayCausesTest {
         answers.silent.put("10.77.1.9", "node9");
         List<Finding> silent = List.of(Finding.of(Cause.NODE_SILENT, List.of("node9"), "refused"));
         answers.node(1).claims.put("10.77.1.9", List.of("aa"));
+        answers.node(3).claims.put("10.77.1.9", List.of("cc")); // as a cloud's routers answer
         assertThat(answers.diagnosis(silent).findings())
                 .extracting(Finding::cause)
                 .containsExactly(Cause.NODE_SILENT);
