@@ -6,6 +6,7 @@ import belt.cluster.cloud.CloudBed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,7 @@ class PublishedProcessesIT {
                     print(s.recv(99).decode())
             """;
 
-    @AutoClose private CloudBed bed;
+    @AutoClose private @Nullable CloudBed bed;
 
     private static String service(String name, int port, String more) {
         return """

@@ -78,7 +78,7 @@ final class Join implements Command {
                                                 ? "joins as a manager"
                                                 : "joins as a worker"))
                 .run(() -> {
-                    Machine to = given.isPresent() ? given.get() : manager(call, clusterContext);
+                    Machine to = given.isPresent() ? given.get() : manager(clusterContext);
                     try (var _ = call.interrupts().during(again(call))) {
                         List<Outcome<String>> outcomes =
                                 Joiner.join(
@@ -110,8 +110,7 @@ final class Join implements Command {
         return call.has(manager) ? call.again("--manager") : call.again();
     }
 
-    private static Machine manager(Call call, ClusterContext clusterContext)
-            throws InterruptedException {
+    private static Machine manager(ClusterContext clusterContext) throws InterruptedException {
         return Apis.of(clusterContext).manager().machine();
     }
 
