@@ -74,6 +74,6 @@ class ConfigFileTest {
     void saysWhereTheYamlBreaks() {
         assertThatThrownBy(() -> ConfigFile.parse(FILE, "advertise-addr: 10.0.0.1\nlabels: [a=b\n"))
                 .isInstanceOf(BeltException.InvalidInput.class)
-                .hasMessageContaining("line 3");
+                .hasMessageContaining("beltd.yaml:3:1: ");
     }
 }
