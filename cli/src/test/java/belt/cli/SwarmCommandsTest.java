@@ -1,21 +1,20 @@
 package belt.cli;
 
-import belt.client.SharedFile;
-import java.util.concurrent.TimeUnit;
-import com.sun.net.httpserver.HttpServer;
-import belt.operations.monitor.PushAddress;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.util.concurrent.LinkedBlockingQueue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClusterClient;
+import belt.client.SharedFile;
 import belt.client.TaskSummary;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
-import belt.operations.monitor.MonitorStack;
+import belt.operations.monitor.PushAddress;
+import com.sun.net.httpserver.HttpServer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,12 +87,15 @@ class SwarmCommandsTest {
     @Test
     void aPasswordForMetricsIsASecretThatOnlyTheReceiverGets() throws Exception {
         var queries = new LinkedBlockingQueue<String>();
-        HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        receiver.createContext("/write", exchange -> {
-            queries.add(exchange.getRequestURI().getQuery());
-            exchange.sendResponseHeaders(204, -1);
-            exchange.close();
-        });
+        HttpServer receiver =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        receiver.createContext(
+                "/write",
+                exchange -> {
+                    queries.add(exchange.getRequestURI().getQuery());
+                    exchange.sendResponseHeaders(204, -1);
+                    exchange.close();
+                });
         receiver.start();
         try (var world = ServedWorld.in(folder, 1)) {
             ClusterClient api = world.served().nodes().api();
@@ -114,7 +116,8 @@ class SwarmCommandsTest {
         }
     }
 
-    @Test void aPasswordThatAnOlderBeltLeftInALabelIsNotInWhatEveryRoleReads() {
+    @Test
+    void aPasswordThatAnOlderBeltLeftInALabelIsNotInWhatEveryRoleReads() {
         try (var world = ServedWorld.in(folder, 1)) {
             ClusterClient api = world.served().nodes().api();
             api.setClusterLabel("team", "shop");

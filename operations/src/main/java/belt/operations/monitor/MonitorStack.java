@@ -37,8 +37,6 @@ public final class MonitorStack {
     /// Where the password of Grafana's user `admin` is kept, below the cluster's folder.
     public static final String PASSWORD = "monitor/password";
 
-
-
     /// What keeps the measurements.
     public enum Database {
         PROMETHEUS("examples/monitor/compose.yaml"),
@@ -152,10 +150,10 @@ public final class MonitorStack {
 
     /// The same without the stack. An address that the operator has set stays.
     public Optional<String> pushWithout() {
-        return new PushAddress(manager).shown().contains(WRITE) ? Optional.of("") : Optional.empty();
+        return new PushAddress(manager).shown().contains(WRITE)
+                ? Optional.of("")
+                : Optional.empty();
     }
-
-
 
     private Map<String, String> forInfluxDb() {
         var values = new LinkedHashMap<String, String>();

@@ -1,16 +1,16 @@
 package belt.operations.monitor;
 
-import belt.client.SharedFile;
+import belt.client.ClusterClient;
 import belt.client.JsonObject;
-import java.util.Map;
-import java.nio.charset.StandardCharsets;
 import belt.client.NodeSummary;
+import belt.client.SharedFile;
+import belt.core.RandomId;
 import belt.operations.api.ApiChanges;
 import belt.operations.state.SecretWords;
-import belt.client.ClusterClient;
-import belt.core.RandomId;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 
 /// The address to which the leader sends its metrics. It is a label of the cluster; one with a password is a secret, which the
 /// label names behind a `#`.
@@ -30,7 +30,8 @@ public record PushAddress(ClusterClient manager) {
 
     /// Whether it is this one, whatever its password is.
     public boolean isLike(String url) {
-        boolean exposed = hasPassword(label()) && !label().contains("#" + SECRET) && leadersReadSecrets();
+        boolean exposed =
+                hasPassword(label()) && !label().contains("#" + SECRET) && leadersReadSecrets();
         return !exposed && shown().equals(SecretWords.redacted(url));
     }
 
@@ -40,17 +41,29 @@ public record PushAddress(ClusterClient manager) {
 
     /// Managers of the release before sites take the label as it is.
     private boolean leadersReadSecrets() {
-        return manager.nodes().stream().filter(NodeSummary::manager).allMatch(NodeSummary::knowsSites);
+        return manager.nodes().stream()
+                .filter(NodeSummary::manager)
+                .allMatch(NodeSummary::knowsSites);
     }
 
     /// @param url empty for none
     public void set(ApiChanges changes, String url) {
-        List<SharedFile> former = manager.files(SharedFile.Kind.SECRET).stream().filter(each -> each.labels().containsKey(LABEL)).toList();
+        List<SharedFile> former =
+                manager.files(SharedFile.Kind.SECRET).stream()
+                        .filter(each -> each.labels().containsKey(LABEL))
+                        .toList();
         String label = url;
         if (hasPassword(url) && leadersReadSecrets()) {
             String name = SECRET + RandomId.next();
-            changes.createFile(SharedFile.Kind.SECRET, JsonObject.empty().put(name, "Name").put(Map.of(LABEL, ""), "Labels")
-                 .put(Base64.getEncoder().encodeToString(url.getBytes(StandardCharsets.UTF_8)), "Data"));
+            changes.createFile(
+                    SharedFile.Kind.SECRET,
+                    JsonObject.empty()
+                            .put(name, "Name")
+                            .put(Map.of(LABEL, ""), "Labels")
+                            .put(
+                                    Base64.getEncoder()
+                                            .encodeToString(url.getBytes(StandardCharsets.UTF_8)),
+                                    "Data"));
             label = SecretWords.redacted(url) + "#" + name;
         }
         changes.setClusterLabel(LABEL, label);

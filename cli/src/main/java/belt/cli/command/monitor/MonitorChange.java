@@ -1,14 +1,13 @@
 package belt.cli.command.monitor;
 
-import belt.client.ClusterClient;
-import belt.operations.monitor.PushAddress;
 import belt.cli.command.Call;
 import belt.cli.command.Execution;
+import belt.client.ClusterClient;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.firewall.KeptRules;
 import belt.operations.firewall.RuleChange;
-import belt.operations.monitor.MonitorStack;
+import belt.operations.monitor.PushAddress;
 import belt.operations.plan.PlannedChange.Action;
 import belt.operations.stack.StackPlan;
 import belt.operations.stack.StackRun;
@@ -41,8 +40,9 @@ record MonitorChange(StackPlan plan, Optional<String> push, List<RuleChange> rul
                     }
                     new StackRun(call.invocation(), apis).run(plan);
                     if (push.isPresent()) {
-                        ClusterClient manager = apis.manager().client(); new PushAddress(manager).set(apis.changes(manager), push.get());
-}
+                        ClusterClient manager = apis.manager().client();
+                        new PushAddress(manager).set(apis.changes(manager), push.get());
+                    }
                     then.run();
                 });
     }

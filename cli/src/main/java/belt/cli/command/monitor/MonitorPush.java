@@ -1,6 +1,5 @@
 package belt.cli.command.monitor;
 
-import belt.operations.monitor.PushAddress;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
@@ -11,7 +10,7 @@ import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
 import belt.operations.invocation.RequestProblem;
-import belt.operations.monitor.MonitorStack;
+import belt.operations.monitor.PushAddress;
 import belt.operations.plan.PlannedChange;
 import belt.operations.plan.PlannedChange.Action;
 import belt.operations.state.SecretWords;
@@ -43,14 +42,16 @@ final class MonitorPush implements Command {
     public int run(Call call) throws InterruptedException {
         Apis apis = call.apis();
         ClusterClient client = apis.manager().client();
-        var address = new PushAddress(client); String now = address.shown();
+        var address = new PushAddress(client);
+        String now = address.shown();
         if (call.arguments().isEmpty()) {
             call.out().answer(result(call, now), shown(now));
             return Exit.DONE;
         }
         String word = call.argument(0);
         String url = word.equals(OFF) ? "" : checked(word);
-        boolean same = !PushAddress.hasPassword(url) && address.isLike(url); return Execution.of(call, planned(call, same ? Action.KEEP : Action.UPDATE, url))
+        boolean same = !PushAddress.hasPassword(url) && address.isLike(url);
+        return Execution.of(call, planned(call, same ? Action.KEEP : Action.UPDATE, url))
                 .run(() -> {
                     if (same) {
                         call.out().say("nothing to do");

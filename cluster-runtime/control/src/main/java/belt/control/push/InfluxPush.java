@@ -1,9 +1,9 @@
 package belt.control.push;
 
-import belt.model.FileKind;
-import belt.pki.DataKey;
 import belt.core.Backoff;
 import belt.model.Cluster;
+import belt.model.FileKind;
+import belt.pki.DataKey;
 import belt.store.Store;
 import belt.store.View;
 import java.io.IOException;
@@ -82,13 +82,23 @@ public final class InfluxPush implements AutoCloseable {
     }
 
     private static String url(View view) {
-Cluster cluster = view.cluster();
- if (cluster == null) { return ""; }
- String label = cluster.spec().labels().getOrDefault(LABEL, "");
- int mark = label.lastIndexOf('#');
- return mark < 0 ? label : view.fileByName(FileKind.SECRET, label.substring(mark + 1))
-    .map(file -> new String(DataKey.of(cluster.dataKey()).open(file.sealed(), file.id()).toArray(), StandardCharsets.UTF_8)).orElse(label);
-}
+        Cluster cluster = view.cluster();
+        if (cluster == null) {
+            return "";
+        }
+        String label = cluster.spec().labels().getOrDefault(LABEL, "");
+        int mark = label.lastIndexOf('#');
+        return mark < 0
+                ? label
+                : view.fileByName(FileKind.SECRET, label.substring(mark + 1))
+                        .map(file ->
+                                new String(
+                                        DataKey.of(cluster.dataKey())
+                                                .open(file.sealed(), file.id())
+                                                .toArray(),
+                                        StandardCharsets.UTF_8))
+                        .orElse(label);
+    }
 
     private boolean settled(String problem) {
         if (!problem.equals(trouble)) {
