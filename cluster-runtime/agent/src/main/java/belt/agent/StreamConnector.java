@@ -7,6 +7,7 @@ import belt.api.Message;
 import belt.api.Message.ManagerAddress;
 import belt.api.MessageCodec;
 import belt.core.BeltException;
+import belt.core.ClusterPorts;
 import belt.core.codec.MalformedException;
 import belt.pki.NodeIdentity;
 import belt.transport.CloseCause;
@@ -88,7 +89,7 @@ public final class StreamConnector implements Connector {
         if (host.startsWith("[") && host.endsWith("]")) {
             host = host.substring(1, host.length() - 1);
         }
-        int port = colon < 0 ? 2377 : Integer.parseInt(text.substring(colon + 1));
+        int port = colon < 0 ? ClusterPorts.CLUSTER : Integer.parseInt(text.substring(colon + 1));
         return InetSocketAddress.createUnresolved(host, port);
     }
 

@@ -1,6 +1,7 @@
 package belt.operations.api;
 
 import belt.client.NodeSummary;
+import belt.core.ClusterPorts;
 import belt.operations.cluster.ClusterSites;
 import belt.operations.state.ClusterState;
 import belt.provider.IpAddress;
@@ -20,7 +21,7 @@ import java.util.Optional;
 public record ManagerPlace(
         String name, String site, String clusterAddress, Optional<String> publicAddress) {
     /// The port for joins and sessions.
-    public static final int PORT = 2377;
+    public static final int PORT = ClusterPorts.CLUSTER;
 
     /// The managers among a cluster's nodes. Of a machine on record the public address is taken from there: after a start the
     /// cluster may still have its former one.

@@ -4,6 +4,7 @@ import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.NetworkFacts.Disk;
 import belt.core.BeltException;
+import belt.core.ClusterPorts;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.net.probe.DropScript;
@@ -39,7 +40,7 @@ record SilentNodes(ClusterContext clusterContext) {
     private static final Duration KNOCK = Duration.ofSeconds(1);
     private static final Duration WATCH = Duration.ofSeconds(3);
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final int DATA_PORT = 4789;
+    private static final int DATA_PORT = ClusterPorts.VXLAN;
 
     /// @param problems what each machine's request ended with
     List<Finding> explain(Map<Machine, BeltException> problems) throws InterruptedException {

@@ -1,5 +1,6 @@
 package belt.provider;
 
+import belt.core.ClusterPorts;
 import belt.provider.FirewallRule.Members;
 import belt.provider.FirewallRule.Protocol;
 import belt.provider.FirewallRule.Source;
@@ -12,12 +13,12 @@ import java.util.stream.Stream;
 /// managers listen on are open on managers only.
 public final class ClusterRules {
     /// The Docker API over TLS.
-    public static final int API = 2376;
+    public static final int API = ClusterPorts.API;
 
-    private static final int CLUSTER = 2377;
-    private static final int RAFT = 2378;
-    private static final int PROBES = 7946;
-    private static final int VXLAN = 4789;
+    private static final int CLUSTER = ClusterPorts.CLUSTER;
+    private static final int RAFT = ClusterPorts.RAFT;
+    private static final int PROBES = ClusterPorts.PROBES;
+    private static final int VXLAN = ClusterPorts.VXLAN;
     private static final int WIREGUARD = 51820;
     private static final int SITES = 51821;
 
@@ -160,8 +161,8 @@ public final class ClusterRules {
     public static FirewallRule processes(Protocol protocol) {
         return new FirewallRule(
                 protocol,
-                61_000,
-                64_999,
+                ClusterPorts.FIRST_OF_PROCESSES,
+                ClusterPorts.LAST_OF_PROCESSES,
                 Members.ALL,
                 new Source.Cluster(Members.ALL),
                 "published processes");

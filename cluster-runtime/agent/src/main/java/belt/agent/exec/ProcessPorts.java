@@ -1,5 +1,6 @@
 package belt.agent.exec;
 
+import belt.core.ClusterPorts;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.ServerSocket;
@@ -11,8 +12,8 @@ import java.util.stream.IntStream;
 /// Gives out the ports at which the mesh reaches processes on the node's network. They lie in a range that a cloud's firewall
 /// can open between the nodes, and come in turn, since a process binds its port only later. Thread-safe.
 final class ProcessPorts {
-    private static final int FIRST = 61_000;
-    private static final int COUNT = 4_000;
+    private static final int FIRST = ClusterPorts.FIRST_OF_PROCESSES;
+    private static final int COUNT = ClusterPorts.LAST_OF_PROCESSES - FIRST + 1;
 
     private final AtomicInteger turn =
             new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));

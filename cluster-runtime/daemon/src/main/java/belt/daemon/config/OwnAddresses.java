@@ -3,6 +3,7 @@ package belt.daemon.config;
 import belt.core.AddressScope;
 import belt.core.BeltException;
 import belt.core.BeltException.InvalidInput;
+import belt.core.ClusterPorts;
 import belt.core.yaml.YamlValues;
 import belt.model.Location;
 import belt.net.Cidr;
@@ -21,7 +22,7 @@ import org.snakeyaml.engine.v2.api.DumpSettings;
 public final class OwnAddresses {
     private static final String ADVERTISE = "advertise-addr";
     private static final String DATA_PATH = "data-path-addr";
-    private static final int DEFAULT_PORT = 2377;
+    private static final int DEFAULT_PORT = ClusterPorts.CLUSTER;
 
     /// That of the largest jumbo frames; loopback claims more.
     private static final int MAX_MTU = 9216;

@@ -1,5 +1,6 @@
 package belt.daemon.join;
 
+import belt.core.ClusterPorts;
 import belt.core.RandomId;
 import belt.http.swarm.node.LocalNode;
 import belt.model.Cluster;
@@ -26,7 +27,7 @@ import java.util.List;
 public record ClusterBirth(Cluster cluster, Node node, NodeIdentity identity) {
     private static final List<String> DEFAULT_POOL = List.of("10.0.0.0/8");
     private static final int DEFAULT_SUBNET_SIZE = 24;
-    private static final int DEFAULT_DATA_PATH_PORT = 4789;
+    private static final int DEFAULT_DATA_PATH_PORT = ClusterPorts.VXLAN;
 
     public static ClusterBirth of(
             LocalNode.InitRequest request,

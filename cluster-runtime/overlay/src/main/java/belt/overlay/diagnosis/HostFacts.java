@@ -1,6 +1,7 @@
 package belt.overlay.diagnosis;
 
 import belt.api.Message.NetworkDelivery;
+import belt.core.ClusterPorts;
 import belt.linux.HostRoutes;
 import belt.linux.Sysctl;
 import belt.model.Network.Subnet;
@@ -59,7 +60,7 @@ public record HostFacts(
     /// @param route the range that the node reaches elsewhere
     public record Overlap(String network, String subnet, String route) {}
 
-    private static final int DEFAULT_PORT = 4789;
+    private static final int DEFAULT_PORT = ClusterPorts.VXLAN;
 
     /// The link to the ingress network, whose routes are the cluster's.
     private static final Set<String> OUR_DEVICES = Set.of("belt0");
