@@ -294,4 +294,36 @@ class RelocationTest {
         });
         shared.close();
     }
+
+    @Test
+    void aNewConstraintNamesTheVolumeThatItLeaves(SharedCluster shared) throws Throwable {
+        with(
+                shared,
+                DB,
+                (cluster, node) -> {
+                    String away = "node.hostname!=" + node;
+                    String left = "stays behind on " + node;
+                    write(
+                            cluster,
+                            "away.yaml",
+                            "services: {db: {image: hello, "
+                                    + DB.replace("node.role==worker", "'" + away + "'")
+                                    + "}}\nvolumes: {data: {}}\n");
+                    assertThat(
+                                    cluster.belt(
+                                                    "stack deploy --plan --resolve-image never -c away.yaml shop")
+                                            .out)
+                            .contains("~ volume shop_data  " + left);
+                    assertThat(cluster.belt("service update --plan --env-add A=b shop_db").out)
+                            .doesNotContain(left);
+                    assertThat(
+                                    cluster.belt(
+                                                    "service update --constraint-add "
+                                                            + away
+                                                            + " shop_db")
+                                            .err)
+                            .contains("volume shop_data: " + left);
+                    assertThat(cluster.tasks().values()).hasSize(1).doesNotContain(node);
+                });
+    }
 }

@@ -73,12 +73,12 @@ public record ObjectPlan(
         return availability.isEmpty() ? changed : changed.put(availability, "Availability");
     }
 
-    /// What the nodes' new labels and availability do to tasks and their data.
+    /// What new constraints, labels and availabilities do to tasks and their data.
     public Relocation relocation(ClusterClient client) {
         if (nodes.isEmpty()) {
-            return Relocation.NONE;
+            return Forecast.ofServices(client, stack.updates());
         }
-        Forecast forecast = Forecast.of(client);
+        Forecast forecast = Forecast.of(client).changeServices(stack.updates());
         nodes.forEach((name, wanted) -> {
             NodeSummary node = client.requireNode(name);
             forecast.change(node, over(node.spec(), wanted));

@@ -327,4 +327,21 @@ public final class Forecast {
                                                 : Long.toString(task.slot()))
                                 .with(".Node.Hostname", node.name()));
     }
+
+    /// What new specs of services do to their data. Reads nothing unless one of them keeps data on its nodes.
+    ///
+    /// @param specs service's id → its new spec
+    public static Relocation ofServices(ClusterClient client, Map<String, JsonObject> specs) {
+        if (specs.values().stream()
+                .allMatch(spec -> LocalMount.in(spec.object(ServiceField.task())).isEmpty())) {
+            return Relocation.NONE;
+        }
+        return of(client).changeServices(specs).result();
+    }
+
+    /// @param specs service's id → its new spec
+    public Forecast changeServices(Map<String, JsonObject> specs) {
+        specs.forEach((id, spec) -> changeService(id, _ -> spec));
+        return this;
+    }
 }

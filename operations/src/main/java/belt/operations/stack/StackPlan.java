@@ -303,4 +303,15 @@ public record StackPlan(String stack, List<StackStep> steps) {
     public List<PlannedChange> planned() {
         return steps.stream().map(StackStep::planned).toList();
     }
+
+    /// The services that it changes: id → new spec.
+    public Map<String, JsonObject> updates() {
+        var specs = new LinkedHashMap<String, JsonObject>();
+        for (StackStep step : steps) {
+            if (step instanceof StackStep.UpdateService update) {
+                specs.put(update.id(), update.spec());
+            }
+        }
+        return specs;
+    }
 }

@@ -79,8 +79,7 @@ public record UpRisks(Relocation relocation, Optional<String> quorumLoss) {
         for (StackPlan stack : stacks) {
             only(StackStep.RemoveService.class, stack.steps())
                     .forEach(step -> forecast.removeService(step.id()));
-            only(StackStep.UpdateService.class, stack.steps())
-                    .forEach(step -> forecast.changeService(step.id(), _ -> step.spec()));
+            forecast.changeServices(stack.updates());
         }
     }
 

@@ -18,6 +18,7 @@ import belt.operations.invocation.RequestProblem;
 import belt.operations.plan.PlannedChange;
 import belt.operations.relocation.Forecast;
 import java.util.List;
+import java.util.Map;
 
 /// `belt undo`.
 final class UndoCommand implements Command {
@@ -57,9 +58,13 @@ final class UndoCommand implements Command {
                 });
     }
 
-    /// The former spec of a node may drain or demote it.
+    /// The former spec of a node may drain or demote it, that of a service may move its tasks.
     private static void confirmRisks(Call call, ClusterClient client, HistoryEntry entry) {
         JsonObject before = entry.before();
+        if (before != null && entry.kind().equals("service")) {
+            new RelocationGuard(call, Forecast.ofServices(client, Map.of(entry.id(), before)))
+                    .confirm();
+        }
         if (before == null || !entry.kind().equals("node")) {
             return;
         }

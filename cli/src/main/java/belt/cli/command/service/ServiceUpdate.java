@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Opt;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
@@ -18,6 +19,7 @@ import belt.operations.api.SpecDiff;
 import belt.operations.compose.CommandWords;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.plan.PlannedChange;
+import belt.operations.relocation.Forecast;
 import belt.operations.service.ResourceKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,6 +97,10 @@ final class ServiceUpdate implements Command {
                         : changed(call, client, seen, seen.spec());
         return Execution.of(call, planned(seen, spec))
                 .binding(List.of(seen.id(), spec.object(ServiceField.task())))
+                .guarded(
+                        new RelocationGuard(
+                                        call, Forecast.ofServices(client, Map.of(seen.id(), spec)))
+                                ::show)
                 .run(() -> {
                     if (call.has(rollback)) {
                         apis.changes(client).rollbackService(seen);

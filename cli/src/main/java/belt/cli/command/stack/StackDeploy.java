@@ -5,6 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
+import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.command.service.ConvergenceDisplay;
 import belt.client.ClusterClient;
@@ -12,6 +13,7 @@ import belt.core.BeltException;
 import belt.core.Secret;
 import belt.operations.api.Apis;
 import belt.operations.invocation.RequestProblem;
+import belt.operations.relocation.Forecast;
 import belt.operations.stack.Images;
 import belt.operations.stack.LiveStack;
 import belt.operations.stack.RegistryLogins;
@@ -77,6 +79,9 @@ final class StackDeploy implements Command {
         return Execution.of(call, plan.planned())
                 .binding(plan.specs())
                 .showing(call.out()::announce)
+                .guarded(
+                        new RelocationGuard(call, Forecast.ofServices(manager, plan.updates()))
+                                ::show)
                 .run(() -> {
                     new StackRun(call.invocation(), apis, logins).run(plan);
                     finish(call, apis, wanted, plan);
