@@ -45,9 +45,9 @@ public final class OverlayBench {
         this.rounds = rounds;
     }
 
-    /// @param arguments number of rounds; default 81
+    /// @param arguments number of rounds; default 161
     public static void main(String[] arguments) throws Exception {
-        var bench = new OverlayBench(arguments.length > 0 ? Integer.parseInt(arguments[0]) : 81);
+        var bench = new OverlayBench(arguments.length > 0 ? Integer.parseInt(arguments[0]) : 161);
         var cluster = new TwoNodes();
         try {
             bench.withinASite(cluster);
