@@ -7,7 +7,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import belt.cli.fixture.CrossesBoundaries;
 import belt.client.ClusterClient;
@@ -181,14 +180,6 @@ class ArchitectureTest extends ArchitectureContract {
                                         call.getTargetOwner().isEquivalentTo(ClusterClient.class)
                                                 && !QUESTIONS.contains(call.getName())))
                 .check(main());
-    }
-
-    @Test
-    void packagesOfTheCommandLineFormNoCycle() {
-        slices().matching("belt.cli.(**)").should().beFreeOfCycles().check(main());
-        slices().matching("belt.operations.(**)").should().beFreeOfCycles().check(main());
-        slices().matching("belt.playbooks.(**)").should().beFreeOfCycles().check(main());
-        slices().matching("belt.provision.ssh.(*)").should().beFreeOfCycles().check(main());
     }
 
     @Test

@@ -3,6 +3,7 @@ package belt.provision;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.StopRequest;
+import belt.provision.problem.ProvisionProblem;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;

@@ -4,6 +4,7 @@ import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
 import belt.provision.ssh.Upload;
 import belt.provision.step.NodeBundle;
+import belt.provision.system.NodePaths;
 
 /// Uploads node bundles to a manager, which serves them to machines that join by themselves.
 public final class BundleCache {

@@ -3,6 +3,8 @@ package belt.provision;
 import belt.core.BeltException;
 import belt.provision.facts.HostFacts;
 import belt.provision.facts.HostFacts.EngineTrait;
+import belt.provision.problem.ProvisionProblem;
+import belt.provision.system.NodePaths;
 import java.util.Set;
 
 /// Engines that a machine may have, and that provisioning would harm.

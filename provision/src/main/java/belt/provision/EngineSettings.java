@@ -4,6 +4,8 @@ import belt.core.BeltException;
 import belt.core.json.Json;
 import belt.core.json.JsonReader;
 import belt.provision.facts.HostFacts;
+import belt.provision.problem.ProvisionProblem;
+import belt.provision.system.NodePaths;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

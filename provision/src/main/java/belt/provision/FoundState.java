@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.core.json.JsonReader;
 import belt.provision.facts.HostFacts;
 import belt.provision.step.Step;
+import belt.provision.system.NodePaths;
 import belt.templates.NodeFile;
 import belt.templates.NodeFileRenderer;
 import java.nio.charset.StandardCharsets;

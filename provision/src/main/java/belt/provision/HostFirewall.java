@@ -1,6 +1,7 @@
 package belt.provision;
 
 import belt.provision.facts.HostFacts;
+import belt.provision.system.NodePaths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,9 @@ package belt.provision;
 
 import belt.core.BeltException;
 import belt.provider.Site;
+import belt.provision.problem.ProvisionProblem;
 import belt.provision.step.NodeBundle;
+import belt.provision.system.NodePaths;
 import belt.templates.NodeFile;
 import belt.templates.NodeFileRenderer;
 import java.util.ArrayList;

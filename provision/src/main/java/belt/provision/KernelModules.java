@@ -2,6 +2,7 @@ package belt.provision;
 
 import belt.provision.facts.HostFacts;
 import belt.provision.step.Step;
+import belt.provision.system.NodePaths;
 import belt.provision.system.Proxy;
 import java.time.Duration;
 import java.util.HashMap;

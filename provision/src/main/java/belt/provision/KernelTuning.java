@@ -5,6 +5,7 @@ import belt.provision.facts.FactsReader;
 import belt.provision.facts.HostFacts;
 import belt.provision.step.Plan;
 import belt.provision.step.Step;
+import belt.provision.system.NodePaths;
 import belt.templates.NodeFile;
 import belt.templates.NodeFileRenderer;
 import java.time.Duration;

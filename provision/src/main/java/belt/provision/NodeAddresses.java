@@ -3,6 +3,8 @@ package belt.provision;
 import belt.core.BeltException;
 import belt.provider.IpAddress;
 import belt.provision.facts.HostFacts;
+import belt.provision.problem.ProvisionProblem;
+import belt.provision.system.NodePaths;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

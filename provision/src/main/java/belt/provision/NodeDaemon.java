@@ -3,6 +3,7 @@ package belt.provision;
 import belt.provision.step.Condition;
 import belt.provision.step.Step;
 import belt.provision.step.Step.Action;
+import belt.provision.system.NodePaths;
 import java.time.Duration;
 import java.util.List;
 

@@ -4,12 +4,15 @@ import belt.core.BeltException;
 import belt.core.Sha256;
 import belt.provision.facts.FactsReader;
 import belt.provision.facts.HostFacts;
+import belt.provision.image.ImageArchive;
+import belt.provision.problem.ProvisionProblem;
 import belt.provision.ssh.OwnHostKey;
 import belt.provision.step.NodeBundle;
 import belt.provision.step.Plan;
 import belt.provision.step.Step;
 import belt.provision.step.Step.Action;
 import belt.provision.system.Glibc;
+import belt.provision.system.NodePaths;
 import belt.provision.system.PackageManager;
 import belt.provision.system.Proxy;
 import belt.provision.system.SystemRelease;
@@ -114,7 +117,7 @@ final class NodePlanner {
                         NodePaths.SYSTEM,
                         OwnHostKey.FILE),
                 SysctlProfile.keys(),
-                spec.software().images().stream().map(NodeSpec.ImageArchive::reference).toList());
+                spec.software().images().stream().map(ImageArchive::reference).toList());
     }
 
     NodePlan plan() {
@@ -409,7 +412,7 @@ final class NodePlanner {
         if (!engine.wanted()) {
             return;
         }
-        for (NodeSpec.ImageArchive image : spec.software().images()) {
+        for (ImageArchive image : spec.software().images()) {
             String there = facts.engine().images().getOrDefault(image.reference(), "");
             if (!List.of(there.split(" ")).contains(image.identity())) {
                 steps.add(new Step.LoadImage(image.archive(), image.reference(), image.identity()));

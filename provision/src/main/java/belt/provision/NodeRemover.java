@@ -5,6 +5,7 @@ import belt.provision.facts.HostFacts;
 import belt.provision.step.Plan;
 import belt.provision.step.Step;
 import belt.provision.step.Step.Action;
+import belt.provision.system.NodePaths;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,10 @@ package belt.provision;
 
 import belt.core.Secret;
 import belt.provision.facts.HostFacts;
+import belt.provision.image.ImageArchive;
 import belt.provision.step.NodeBundle;
+import belt.provision.system.NodePaths;
 import belt.provision.system.SystemRelease;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -147,13 +148,6 @@ public record NodeSpec(
         SYSTEMD,
         SUPERVISOR
     }
-
-    /// An image archive for the node's engine.
-    ///
-    /// @param archive in the format of `docker save`
-    /// @param reference its name, with a tag
-    /// @param identity its id or its label `belt.content`
-    public record ImageArchive(Path archive, String reference, String identity) {}
 
     /// Decides from the facts whether a node needs a new certificate.
     @FunctionalInterface

@@ -1,6 +1,7 @@
 package belt.provision;
 
 import belt.provision.facts.HostFacts;
+import belt.provision.system.NodePaths;
 import belt.templates.NodeFile;
 import java.math.BigInteger;
 import java.util.ArrayList;

@@ -8,6 +8,7 @@ import belt.core.StopRequest;
 import belt.provider.Machine;
 import belt.provision.facts.FactsReader;
 import belt.provision.facts.HostFacts;
+import belt.provision.problem.ProvisionProblem;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
 import belt.provision.ssh.Upload;

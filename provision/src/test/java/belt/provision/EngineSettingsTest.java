@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
+import belt.provision.problem.ProvisionProblem;
+import belt.provision.system.NodePaths;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
 import belt.provider.Site;
+import belt.provision.problem.ProvisionProblem;
 import belt.provision.step.NodeBundle;
 import belt.provision.system.PackageManager;
 import belt.templates.NodeFile;

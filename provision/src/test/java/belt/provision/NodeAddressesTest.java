@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.core.BeltException;
 import belt.provider.IpAddress;
 import belt.provider.MachineNetwork;
+import belt.provision.system.NodePaths;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -10,9 +10,12 @@ import belt.provision.NodeSpec.BundleSource;
 import belt.provision.NodeSpec.EngineSpec;
 import belt.provision.NodeSpec.Supervision;
 import belt.provision.facts.HostFacts;
+import belt.provision.image.ImageArchive;
+import belt.provision.problem.ProvisionProblem;
 import belt.provision.step.NodeBundle;
 import belt.provision.step.Plan;
 import belt.provision.step.Step;
+import belt.provision.system.NodePaths;
 import belt.templates.NodeFileRenderer;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +32,7 @@ class NodePlannerTest {
     private EngineSpec engine = new EngineSpec.FromDistribution();
     private BundleSource bundles = BundleSource.of(BUNDLE);
     private NodeSpec.TlsSource tls = NodeSpec.TlsSource.none();
-    private List<NodeSpec.ImageArchive> images = List.of();
+    private List<ImageArchive> images = List.of();
 
     private NodeSpec spec() {
         return new NodeSpec(
@@ -341,7 +344,7 @@ class NodePlannerTest {
 
     @Test
     void loadsAnImageUnlessTheEngineHasIt() {
-        images = List.of(new NodeSpec.ImageArchive(Path.of("h.tar"), "hello:latest", "sha256:1"));
+        images = List.of(new ImageArchive(Path.of("h.tar"), "hello:latest", "sha256:1"));
         TestFacts facts = converged(new TestFacts());
 
         assertThat(summaries(plan(facts))).containsExactly("load the image hello:latest");

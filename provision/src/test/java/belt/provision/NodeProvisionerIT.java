@@ -17,6 +17,8 @@ import belt.provision.NodeProvisioner.Provisioned;
 import belt.provision.facts.FactsReader;
 import belt.provision.facts.HostFacts;
 import belt.provision.image.HelloImage;
+import belt.provision.image.ImageArchive;
+import belt.provision.problem.ProvisionProblem;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
 import belt.provision.step.BundleCarrier;
@@ -47,7 +49,7 @@ class NodeProvisionerIT {
                     new NodeFileRenderer(),
                     new StepRunner(BundleCarrier.upload()));
 
-    private NodeSpec spec(Machine machine, NodeBundle bundle, List<NodeSpec.ImageArchive> images) {
+    private NodeSpec spec(Machine machine, NodeBundle bundle, List<ImageArchive> images) {
         var tls = new NodeSpec.TlsMaterial("CA\n", "CERT\n", Secret.of("KEY\n"));
         return new NodeSpec(
                 machine.name(),

@@ -2,6 +2,7 @@ package belt.provision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.provision.system.NodePaths;
 import org.junit.jupiter.api.Test;
 
 class SysctlProfileTest {

@@ -2,6 +2,7 @@ package belt.provision;
 
 import belt.provision.facts.HostFacts;
 import belt.provision.facts.HostFacts.FileFact;
+import belt.provision.system.NodePaths;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

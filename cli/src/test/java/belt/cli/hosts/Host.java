@@ -1,6 +1,6 @@
 package belt.cli.hosts;
 
-import belt.provision.NodePaths;
+import belt.provision.system.NodePaths;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package belt.cli.hosts;
 
 import belt.core.Sha256;
-import belt.provision.NodePaths;
+import belt.provision.system.NodePaths;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;

@@ -1,6 +1,6 @@
 package belt.cli.hosts;
 
-import belt.provision.NodePaths;
+import belt.provision.system.NodePaths;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

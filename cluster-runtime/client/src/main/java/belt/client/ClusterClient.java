@@ -1,5 +1,7 @@
 package belt.client;
 
+import belt.client.link.Patience;
+import belt.client.link.Route;
 import belt.core.BeltException;
 import belt.core.Secret;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package belt.client;
 
+import belt.client.link.Link;
+import belt.client.link.Patience;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,5 +1,8 @@
 package belt.client;
 
+import belt.client.link.Connection;
+import belt.client.link.Patience;
+import belt.client.link.Route;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package belt.client;
 
+import belt.client.link.Patience;
+import belt.client.link.Route;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,6 +3,8 @@ package belt.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.client.link.Patience;
+import belt.client.link.Route;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;

@@ -16,7 +16,7 @@ import belt.http.server.Listener;
 import belt.http.swarm.node.OwnInfo;
 import belt.model.NodeDescription;
 import belt.overlay.diagnosis.NodeDiagnosis;
-import belt.pki.CurrentIdentity;
+import belt.pki.tls.CurrentIdentity;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

@@ -5,7 +5,7 @@ import belt.daemon.membership.ClusterNode;
 import belt.daemon.membership.NodeRuntime;
 import belt.http.swarm.network.ClusterNetworks;
 import belt.overlay.diagnosis.NodeDiagnosis;
-import belt.pki.CurrentIdentity;
+import belt.pki.tls.CurrentIdentity;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package belt.daemon;
 
 import belt.model.NodeDescription.TlsInfo;
-import belt.pki.CurrentIdentity;
 import belt.pki.NodeIdentity;
 import belt.pki.Pem;
+import belt.pki.tls.CurrentIdentity;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,7 @@ import belt.http.swarm.node.LocalNode;
 import belt.model.Availability;
 import belt.model.Cluster;
 import belt.model.ClusterSpec;
-import belt.pki.CurrentIdentity;
+import belt.pki.tls.CurrentIdentity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

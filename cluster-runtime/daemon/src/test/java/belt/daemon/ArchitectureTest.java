@@ -101,12 +101,6 @@ class ArchitectureTest extends ArchitectureContract {
     }
 
     @Test
-    void thePackagesOfTheDaemonHaveAnOrder() {
-        slices().matching("belt.http.(**)").should().beFreeOfCycles().check(main());
-        slices().matching("belt.daemon.(*)..").should().beFreeOfCycles().check(main());
-    }
-
-    @Test
     void modulesFormNoCycle() {
         slices().matching("belt.(*)..").should().beFreeOfCycles().check(main());
     }

@@ -15,7 +15,7 @@ import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
 import belt.http.swarm.node.ClusterControl;
 import belt.model.Cluster;
-import belt.pki.UnlockKey;
+import belt.pki.storage.UnlockKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

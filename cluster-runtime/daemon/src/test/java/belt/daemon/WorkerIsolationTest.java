@@ -30,7 +30,7 @@ import belt.model.TaskState;
 import belt.pki.CertificateRequest;
 import belt.pki.JoinToken;
 import belt.pki.NodeIdentity;
-import belt.pki.TokenCheck;
+import belt.pki.tls.TokenCheck;
 import belt.store.Action;
 import belt.store.SoftChange;
 import belt.transport.CloseCause;

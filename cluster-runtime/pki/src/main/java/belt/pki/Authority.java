@@ -43,7 +43,7 @@ import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
 /// A root key with its certificate, which issues certificates. {@link ClusterCa} and {@link OperatorCa} decide their
 /// content. BouncyCastle only encodes the certificates.
-final class Authority {
+public final class Authority {
     /// What a certificate says about its owner.
     ///
     /// @param names DNS names and IP addresses
@@ -106,7 +106,7 @@ final class Authority {
     }
 
     /// @throws BeltException.InvalidInput `pki.ca-rejected`, or `pki.certificate-unreadable`
-    static Authority of(String rootPem, Secret keyPem, InstantSource clock) {
+    public static Authority of(String rootPem, Secret keyPem, InstantSource clock) {
         var certificates = Pem.certificates(rootPem);
         var root = certificates.getFirst();
         if (certificates.size() != 1) {
@@ -122,7 +122,7 @@ final class Authority {
         return new Authority(root, key, clock);
     }
 
-    X509Certificate certificate() {
+    public X509Certificate certificate() {
         return certificate;
     }
 

@@ -33,7 +33,7 @@ public final class CertificateRequest {
     /// Reads what {@link #text()} wrote.
     ///
     /// @throws BeltException.InvalidInput if it is damaged
-    static CertificateRequest read(Secret text) {
+    public static CertificateRequest read(Secret text) {
         String pem = text.reveal();
         int start = pem.indexOf("-----BEGIN CERTIFICATE REQUEST-----");
         String request = start < 0 ? "" : pem.substring(start);
@@ -42,7 +42,7 @@ public final class CertificateRequest {
     }
 
     /// The private key and the request, to be kept.
-    Secret text() {
+    public Secret text() {
         return Secret.of(Pem.of(privateKey()).reveal() + pem);
     }
 

@@ -6,10 +6,10 @@ import java.util.Optional;
 
 /// Finds BoringSSL, if the process has registered Conscrypt, as `beltd` does. The JDK's own code is several times
 /// slower until the optimising compiler has reached it.
-final class CryptoProvider {
+public final class CryptoProvider {
     private CryptoProvider() {}
 
-    static Optional<Provider> findNative() {
+    public static Optional<Provider> findNative() {
         return Optional.ofNullable(Security.getProvider("Conscrypt"));
     }
 }

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The three parts of a subject that belt uses. A name with two values for one of them is rejected: otherwise it would
 /// be ambiguous which of two roles counts.
-record DistinguishedName(
+public record DistinguishedName(
         @Nullable String organization, @Nullable String unit, @Nullable String commonName) {
 
-    static DistinguishedName of(X500Principal principal) throws CertificateRejected {
+    public static DistinguishedName of(X500Principal principal) throws CertificateRejected {
         Map<String, String> values = new HashMap<>();
         try {
             for (var part : new LdapName(principal.getName(X500Principal.RFC2253)).getRdns()) {

@@ -23,7 +23,7 @@ public record FormerIdentity(
         roots = List.copyOf(roots);
     }
 
-    static FormerIdentity of(NodeIdentity identity) {
+    public static FormerIdentity of(NodeIdentity identity) {
         var credentials = identity.credentials();
         return new FormerIdentity(credentials.key(), credentials.chain(), identity.roots());
     }
@@ -31,7 +31,7 @@ public record FormerIdentity(
     /// Reads what {@link #text()} wrote.
     ///
     /// @throws BeltException.InvalidInput if it is damaged
-    static FormerIdentity read(Secret text) {
+    public static FormerIdentity read(Secret text) {
         var chain = new ArrayList<X509Certificate>();
         var roots = new ArrayList<X509Certificate>();
         for (X509Certificate each : Pem.certificates(text.reveal())) {
@@ -41,7 +41,7 @@ public record FormerIdentity(
         return new FormerIdentity(Pem.privateKey(text), chain, roots);
     }
 
-    Secret text() {
+    public Secret text() {
         return Secret.of(Pem.of(key).reveal() + Pem.of(chain) + Pem.of(roots));
     }
 

@@ -4,7 +4,7 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 
 /// The two extended key usages that matter here (RFC 5280 §4.2.1.12); the JDK's PKIX check leaves them to its caller.
-enum KeyUse {
+public enum KeyUse {
     SERVER("1.3.6.1.5.5.7.3.1"),
     CLIENT("1.3.6.1.5.5.7.3.2");
 
@@ -14,7 +14,7 @@ enum KeyUse {
         this.oid = oid;
     }
 
-    void require(X509Certificate certificate) throws CertificateRejected {
+    public void require(X509Certificate certificate) throws CertificateRejected {
         try {
             var uses = certificate.getExtendedKeyUsage();
             if (uses == null || !uses.contains(oid)) {

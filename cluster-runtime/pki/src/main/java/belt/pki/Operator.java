@@ -8,7 +8,7 @@ import java.security.cert.X509Certificate;
 /// @param role what it may do
 public record Operator(String name, OperatorRole role) {
     /// The subject's `O` of every operator certificate.
-    static final String ORGANIZATION = "belt-operator";
+    public static final String ORGANIZATION = "belt-operator";
 
     public Operator {
         if (name.isBlank()) {

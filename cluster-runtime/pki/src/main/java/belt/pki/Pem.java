@@ -89,7 +89,7 @@ public final class Pem {
         return Secret.of(block(PRIVATE_KEY, key.getEncoded()));
     }
 
-    static String block(String label, byte[] der) {
+    public static String block(String label, byte[] der) {
         var encoder = Base64.getMimeEncoder(64, new byte[] {'\n'});
         return "-----BEGIN "
                 + label
@@ -100,7 +100,7 @@ public final class Pem {
                 + "-----\n";
     }
 
-    static List<byte[]> blocks(String text, String label) {
+    public static List<byte[]> blocks(String text, String label) {
         String begin = "-----BEGIN " + label + "-----";
         String end = "-----END " + label + "-----";
         var blocks = new ArrayList<byte[]>();

@@ -20,14 +20,14 @@ import java.util.Set;
 
 /// Checks that one of the given roots has signed a chain, with the JDK's PKIX rules: signatures, validity, basic
 /// constraints, algorithms. There are no revocation lists; removed nodes are rejected by id.
-final class SignedPath {
+public final class SignedPath {
     /// A leaf, a cross-signed intermediate, and a root that the checking side does not know: longer chains are
     /// rejected.
     private static final int MAX_LENGTH = 3;
 
     private SignedPath() {}
 
-    static void require(List<X509Certificate> chain, List<X509Certificate> roots, Instant at)
+    public static void require(List<X509Certificate> chain, List<X509Certificate> roots, Instant at)
             throws CertificateRejected {
         // servers also send the root, for joining nodes; as a trust anchor it must not be in the
         // path

@@ -3,6 +3,8 @@ package belt.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Bytes;
+import belt.pki.storage.DataKey;
+import belt.pki.storage.DataKeyTest;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;

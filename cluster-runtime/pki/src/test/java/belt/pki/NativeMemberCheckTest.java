@@ -1,5 +1,6 @@
 package belt.pki;
 
+import belt.pki.tls.MemberCheckTest;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// {@link MemberCheckTest} with BoringSSL's signatures.

@@ -1,5 +1,6 @@
 package belt.pki;
 
+import belt.pki.tls.MemberCheck;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.security.Signature;

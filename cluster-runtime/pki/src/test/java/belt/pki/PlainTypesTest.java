@@ -2,6 +2,7 @@ package belt.pki;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.pki.storage.IdentityFolder;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ class PlainTypesTest {
         new IdentityFolder(temp).save(cluster.node(CertificateRole.MANAGER));
         var token = JoinToken.create(cluster.ca().rootPem(), new SecureRandom());
         try (var loader = new Watching()) {
-            var folder = loader.loadClass("belt.pki.IdentityFolder");
+            var folder = loader.loadClass("belt.pki.storage.IdentityFolder");
             var found =
                     folder.getMethod("find")
                             .invoke(folder.getConstructor(Path.class).newInstance(temp));
@@ -31,7 +32,7 @@ class PlainTypesTest {
                             .getMethod("digestOf", String.class)
                             .invoke(null, cluster.ca().rootPem());
             assertThat(digest).isEqualTo(token.digest());
-            assertThat(loader.loadClass("belt.pki.TlsContexts").getMethods()).isNotEmpty();
+            assertThat(loader.loadClass("belt.pki.tls.TlsContexts").getMethods()).isNotEmpty();
             assertThat(loader.bouncyCastle).isEmpty();
         }
     }

@@ -3,6 +3,7 @@ package belt.raft;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.model.NodeId;
+import belt.raft.pace.Slowness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,6 +2,7 @@ package belt.raft;
 
 import belt.core.BeltException;
 import belt.model.NodeId;
+import belt.raft.pace.Slowness;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.concurrent.TimeUnit;

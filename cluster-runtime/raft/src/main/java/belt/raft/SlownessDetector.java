@@ -2,6 +2,8 @@ package belt.raft;
 
 import belt.core.Deadline;
 import belt.model.NodeId;
+import belt.raft.pace.RatisTimeouts;
+import belt.raft.pace.Slowness;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

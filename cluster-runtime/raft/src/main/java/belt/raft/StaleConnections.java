@@ -2,6 +2,7 @@ package belt.raft;
 
 import belt.core.Deadline;
 import belt.model.NodeId;
+import belt.raft.pace.Slowness;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

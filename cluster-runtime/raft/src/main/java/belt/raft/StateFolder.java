@@ -1,6 +1,7 @@
 package belt.raft;
 
 import belt.core.BeltException;
+import belt.raft.mark.HighWaterMark;
 import belt.store.StoreProblem;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

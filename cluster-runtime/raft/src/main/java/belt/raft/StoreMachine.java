@@ -1,6 +1,7 @@
 package belt.raft;
 
 import belt.core.BeltException;
+import belt.raft.mark.AppliedMark;
 import belt.store.Entry;
 import belt.store.EntryCodec;
 import belt.store.Store;

@@ -2,7 +2,8 @@ package belt.raft;
 
 import belt.core.BeltException;
 import belt.model.NodeId;
-import belt.raft.HighWaterMark.Mark;
+import belt.raft.mark.HighWaterMark;
+import belt.raft.mark.HighWaterMark.Mark;
 import belt.store.StoreProblem;
 import java.io.IOException;
 import java.io.InputStream;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
 import belt.core.ProblemCode;
+import belt.raft.mark.HighWaterMark;
 import belt.store.StoreProblem;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
+import belt.raft.mark.AppliedMark;
 import belt.store.Entry;
 import belt.store.EntryCodec;
 import belt.store.Store;

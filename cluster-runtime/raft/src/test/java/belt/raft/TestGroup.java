@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// Managers of one cluster in this process.
-final class TestGroup implements AutoCloseable {
-    final List<TestManager> managers = new ArrayList<>();
+public final class TestGroup implements AutoCloseable {
+    public final List<TestManager> managers = new ArrayList<>();
     private final ClusterId cluster = new ClusterId(RandomId.next());
     private final Path directory;
     private int created;
@@ -23,11 +23,11 @@ final class TestGroup implements AutoCloseable {
     }
 
     /// The first manager leads, the others are added one by one.
-    static TestGroup of(int size, Path directory) throws InterruptedException {
+    public static TestGroup of(int size, Path directory) throws InterruptedException {
         return of(size, directory, UnaryOperator.identity());
     }
 
-    static TestGroup of(int size, Path directory, UnaryOperator<RaftSettings> settings)
+    public static TestGroup of(int size, Path directory, UnaryOperator<RaftSettings> settings)
             throws InterruptedException {
         var group = new TestGroup(directory, settings);
         TestManager first = group.create();
@@ -58,11 +58,11 @@ final class TestGroup implements AutoCloseable {
                 .addMember(joiner.id(), joiner.settings.member().address(), TestManager.TIMEOUT);
     }
 
-    TestManager get(int index) {
+    public TestManager get(int index) {
         return managers.get(index);
     }
 
-    TestManager leader() throws InterruptedException {
+    public TestManager leader() throws InterruptedException {
         var found = new TestManager[1];
         boolean led =
                 Deadline.in(TestManager.TIMEOUT)

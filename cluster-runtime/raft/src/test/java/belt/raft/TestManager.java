@@ -17,8 +17,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /// A manager in this process, with the events that it received.
-final class TestManager implements RaftListener, AutoCloseable {
-    static final Duration TIMEOUT = Duration.ofSeconds(20);
+public final class TestManager implements RaftListener, AutoCloseable {
+    public static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /// Short elections, so that tests are quick.
     static final RaftSettings.Elections QUICK =
@@ -29,8 +29,8 @@ final class TestManager implements RaftListener, AutoCloseable {
                     Duration.ofMillis(300));
 
     final RaftSettings settings;
-    final Store store = new Store();
-    final List<String> events = new CopyOnWriteArrayList<>();
+    public final Store store = new Store();
+    public final List<String> events = new CopyOnWriteArrayList<>();
     volatile @Nullable BeltException failure;
     private @Nullable RaftNode node;
 
@@ -65,7 +65,7 @@ final class TestManager implements RaftListener, AutoCloseable {
         return new TestManager(settings).start(StartMode.RESTART);
     }
 
-    RaftNode node() {
+    public RaftNode node() {
         RaftNode started = node;
         if (started == null) {
             throw new IllegalStateException("not started");
@@ -84,7 +84,7 @@ final class TestManager implements RaftListener, AutoCloseable {
         }
     }
 
-    NodeId id() {
+    public NodeId id() {
         return settings.member().id();
     }
 
@@ -95,7 +95,7 @@ final class TestManager implements RaftListener, AutoCloseable {
         return this;
     }
 
-    void awaitApplied(long index) throws InterruptedException {
+    public void awaitApplied(long index) throws InterruptedException {
         if (!belt.core.Deadline.in(TIMEOUT)
                 .await(Duration.ofMillis(5), () -> node().status().position().applied() >= index)) {
             throw new AssertionError(id() + " is behind " + index + ": " + node().status());

@@ -1,10 +1,10 @@
 package belt.transport;
 
-import belt.pki.ChainCheck;
 import belt.pki.Member;
-import belt.pki.MemberCheck;
 import belt.pki.NodeIdentity;
-import belt.pki.TokenCheck;
+import belt.pki.tls.ChainCheck;
+import belt.pki.tls.MemberCheck;
+import belt.pki.tls.TokenCheck;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -2,10 +2,10 @@ package belt.transport;
 
 import belt.core.BeltException;
 import belt.pki.CertificateRejected;
-import belt.pki.ChainCheck;
 import belt.pki.Member;
 import belt.pki.Pem;
 import belt.pki.PkiProblem;
+import belt.pki.tls.ChainCheck;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.OpenSslSession;
 import io.netty.handler.ssl.SslHandler;

@@ -1,11 +1,11 @@
 package belt.transport;
 
 import belt.core.BeltException;
-import belt.pki.ChainCheck;
-import belt.pki.CurrentKeyManager;
 import belt.pki.Member;
-import belt.pki.MemberCheck;
 import belt.pki.NodeIdentity;
+import belt.pki.tls.ChainCheck;
+import belt.pki.tls.CurrentKeyManager;
+import belt.pki.tls.MemberCheck;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.group.ChannelGroup;

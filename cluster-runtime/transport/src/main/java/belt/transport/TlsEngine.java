@@ -1,7 +1,7 @@
 package belt.transport;
 
 import belt.core.BeltException;
-import belt.pki.TlsContexts;
+import belt.pki.tls.TlsContexts;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.ClientAuth;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.pki.JoinToken;
 import belt.pki.NodeIdentity;
-import belt.pki.TokenCheck;
+import belt.pki.tls.TokenCheck;
 import belt.transport.CloseCause.Reason;
 import java.io.IOException;
 import java.net.InetAddress;

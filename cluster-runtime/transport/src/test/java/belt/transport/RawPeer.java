@@ -1,10 +1,10 @@
 package belt.transport;
 
-import belt.pki.CheckingTrustManager;
-import belt.pki.CurrentKeyManager;
-import belt.pki.MemberCheck;
 import belt.pki.NodeIdentity;
-import belt.pki.TlsContexts;
+import belt.pki.tls.CheckingTrustManager;
+import belt.pki.tls.CurrentKeyManager;
+import belt.pki.tls.MemberCheck;
+import belt.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

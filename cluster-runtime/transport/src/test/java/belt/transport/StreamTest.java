@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
 import belt.pki.CertificateRole;
-import belt.pki.CurrentIdentity;
 import belt.pki.NodeIdentity;
 import belt.pki.PkiProblem;
+import belt.pki.tls.CurrentIdentity;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.params.ParameterizedTest;

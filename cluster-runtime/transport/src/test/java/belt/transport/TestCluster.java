@@ -12,7 +12,7 @@ import java.util.List;
 
 /// A cluster's CA with a name, for tests that need nodes of it.
 record TestCluster(String id, ClusterCa ca) {
-    static TestCluster create() {
+    public static TestCluster create() {
         return new TestCluster(RandomId.next(), ClusterCa.create(InstantSource.system()));
     }
 
@@ -24,12 +24,12 @@ record TestCluster(String id, ClusterCa ca) {
         return node(CertificateRole.WORKER, ClusterCa.DEFAULT_VALIDITY);
     }
 
-    NodeIdentity node(CertificateRole role, Duration validity) {
+    public NodeIdentity node(CertificateRole role, Duration validity) {
         return node(CertificateRequest.create(), role, validity);
     }
 
     /// With a key that may be shared, for tests that need very many nodes.
-    NodeIdentity node(CertificateRequest request, CertificateRole role, Duration validity) {
+    public NodeIdentity node(CertificateRequest request, CertificateRole role, Duration validity) {
         var member = new Member(id, role, RandomId.next());
         var issued = ca.issue(request.publicKey(), member, List.of("127.0.0.1"), validity);
         return request.identity(issued.pem(), ca.rootPem());

@@ -2,7 +2,7 @@ package belt.transport;
 
 import belt.pki.JoinToken;
 import belt.pki.NodeIdentity;
-import belt.pki.TokenCheck;
+import belt.pki.tls.TokenCheck;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;

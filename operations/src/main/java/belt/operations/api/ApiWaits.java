@@ -1,6 +1,6 @@
 package belt.operations.api;
 
-import belt.client.Patience;
+import belt.client.link.Patience;
 import belt.core.Deadline;
 import belt.operations.invocation.Invocation;
 import java.time.Duration;

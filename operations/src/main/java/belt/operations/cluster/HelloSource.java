@@ -2,8 +2,8 @@ package belt.operations.cluster;
 
 import belt.core.BeltException;
 import belt.provider.Machine;
-import belt.provision.NodeSpec;
 import belt.provision.image.HelloImage;
+import belt.provision.image.ImageArchive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ public final class HelloSource {
     /// Makes it in a cluster's folder.
     ///
     /// @return empty where there is no static busybox
-    public static Optional<NodeSpec.ImageArchive> write(Path cluster) {
+    public static Optional<ImageArchive> write(Path cluster) {
         Optional<Path> busybox = busybox();
         if (busybox.isEmpty()) {
             return Optional.empty();

@@ -8,7 +8,7 @@ import belt.operations.invocation.Environment;
 import belt.operations.invocation.Invocation;
 import belt.provider.CreatePlan;
 import belt.provision.NodeSpec;
-import belt.provision.ProvisionProblem;
+import belt.provision.problem.ProvisionProblem;
 import belt.provision.step.NodeBundle;
 import belt.provision.system.Glibc;
 import java.io.IOException;

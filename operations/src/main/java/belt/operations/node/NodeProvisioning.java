@@ -21,7 +21,6 @@ import belt.provider.IpAddress;
 import belt.provider.Machine;
 import belt.provision.EngineOptions;
 import belt.provision.NodeAddresses;
-import belt.provision.NodePaths;
 import belt.provision.NodeProvisioner;
 import belt.provision.NodeSpec;
 import belt.provision.NodeStage;
@@ -29,10 +28,12 @@ import belt.provision.SysctlProfile;
 import belt.provision.WantedNetwork;
 import belt.provision.facts.FactsReader;
 import belt.provision.facts.HostFacts;
+import belt.provision.image.ImageArchive;
 import belt.provision.step.BundleCarrier;
 import belt.provision.step.Plan;
 import belt.provision.step.StepEvent;
 import belt.provision.step.StepRunner;
+import belt.provision.system.NodePaths;
 import belt.provision.system.SystemRelease;
 import belt.templates.NodeFileRenderer;
 import java.security.cert.X509Certificate;
@@ -162,7 +163,7 @@ public final class NodeProvisioning {
         OperatorCa ca = keys.operatorCa();
         keys.ensureClientCertificate(System.getProperty("user.name", "operator"));
         var specs = new ArrayList<NodeProvisioner.NodeRequest>();
-        List<NodeSpec.ImageArchive> images = images(machines);
+        List<ImageArchive> images = images(machines);
         int nodes =
                 Math.max(machines.size(), clusterContext.cluster().inventory().machines().size());
         Function<Machine, WantedNetwork> networks = networks(machines);
@@ -294,7 +295,7 @@ public final class NodeProvisioning {
     private NodeSpec spec(
             Machine machine,
             WantedNetwork network,
-            List<NodeSpec.ImageArchive> images,
+            List<ImageArchive> images,
             int nodes,
             NodeSpec.TlsSource certificate) {
         boolean engine =
@@ -412,12 +413,11 @@ public final class NodeProvisioning {
     }
 
     /// The image `hello`; none where it cannot be made.
-    private List<NodeSpec.ImageArchive> images(Collection<Machine> machines) {
+    private List<ImageArchive> images(Collection<Machine> machines) {
         if (machines.stream().noneMatch(this::getsHello)) {
             return List.of();
         }
-        Optional<NodeSpec.ImageArchive> hello =
-                HelloSource.write(clusterContext.cluster().folder());
+        Optional<ImageArchive> hello = HelloSource.write(clusterContext.cluster().folder());
         if (hello.isEmpty()) {
             clusterContext
                     .out()

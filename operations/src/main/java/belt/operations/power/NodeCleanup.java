@@ -11,7 +11,6 @@ import belt.operations.cluster.Nodes;
 import belt.operations.ssh.ClusterSsh;
 import belt.operations.state.ClusterState;
 import belt.provider.Machine;
-import belt.provision.NodePaths;
 import belt.provision.NodeRemover;
 import belt.provision.facts.FactsReader;
 import belt.provision.facts.HostFacts;
@@ -21,6 +20,7 @@ import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.BundleCarrier;
 import belt.provision.step.Plan;
 import belt.provision.step.StepRunner;
+import belt.provision.system.NodePaths;
 import java.util.Collection;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.node.NodeProvisioning;
 import belt.provider.Machine;
-import belt.provision.ProvisionProblem;
+import belt.provision.problem.ProvisionProblem;
 import belt.provision.step.Plan;
 import belt.provision.step.Step;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package belt.operations.ssh;
 
 import belt.client.ClusterClient;
-import belt.client.Link;
-import belt.client.Route;
+import belt.client.link.Link;
+import belt.client.link.Route;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.operations.cluster.Nodes;

@@ -1,10 +1,9 @@
 package belt.operations.ssh;
 
-import belt.client.Link;
+import belt.client.link.Link;
 import belt.core.BeltException;
 import belt.operations.invocation.Invocation;
 import belt.provider.Machine;
-import belt.provision.NodePaths;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.RemoteStream;
 import belt.provision.ssh.SocketForward;
@@ -15,6 +14,7 @@ import belt.provision.step.BundleCarrier;
 import belt.provision.step.Plan;
 import belt.provision.step.Step;
 import belt.provision.step.StepRunner;
+import belt.provision.system.NodePaths;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -19,7 +19,7 @@ import belt.operations.power.Evacuation;
 import belt.operations.power.NodeCleanup;
 import belt.operations.power.RollingNodeUpdate;
 import belt.provider.Machine;
-import belt.provision.ProvisionProblem;
+import belt.provision.problem.ProvisionProblem;
 import belt.provision.system.SystemRelease;
 import java.util.ArrayList;
 import java.util.Collection;

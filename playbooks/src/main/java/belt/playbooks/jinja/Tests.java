@@ -1,6 +1,7 @@
 package belt.playbooks.jinja;
 
 import belt.core.Nearest;
+import belt.playbooks.python.PythonRegex;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,6 +1,8 @@
 package belt.playbooks.jinja;
 
 import belt.core.ShellWords;
+import belt.playbooks.python.PythonRegex;
+import belt.playbooks.python.ShaCrypt;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -3,7 +3,7 @@ package belt.playbooks.lookup;
 import belt.core.FileFailure;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.jinja.JinjaException;
-import belt.playbooks.jinja.ShaCrypt;
+import belt.playbooks.python.ShaCrypt;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.playbooks.jinja.JinjaException;
-import belt.playbooks.jinja.ShaCrypt;
+import belt.playbooks.python.ShaCrypt;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

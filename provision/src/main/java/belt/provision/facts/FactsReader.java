@@ -2,7 +2,7 @@ package belt.provision.facts;
 
 import belt.core.BeltException;
 import belt.core.ShellWords;
-import belt.provision.ProvisionProblem;
+import belt.provision.problem.ProvisionProblem;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;

@@ -1,7 +1,7 @@
 package belt.provision.image;
 
 import belt.core.BeltException;
-import belt.provision.ProvisionProblem;
+import belt.provision.problem.ProvisionProblem;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;

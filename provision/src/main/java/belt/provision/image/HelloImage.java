@@ -3,8 +3,7 @@ package belt.provision.image;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.core.Sha256;
-import belt.provision.NodeSpec;
-import belt.provision.ProvisionProblem;
+import belt.provision.problem.ProvisionProblem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,7 +51,7 @@ public final class HelloImage {
     /// @param archive the output file; written atomically
     /// @return the values that a node needs to load it
     /// @throws BeltException.InvalidInput if busybox is missing or linked dynamically
-    public static NodeSpec.ImageArchive write(Path busybox, Path archive) {
+    public static ImageArchive write(Path busybox, Path archive) {
         try {
             byte[] program = Files.readAllBytes(busybox);
             String architecture = ElfProgram.requireStatic(busybox, program);
@@ -60,7 +59,7 @@ public final class HelloImage {
             String content = "sha256:" + Sha256.ofBytes(layer);
             byte[] config = config(architecture, content).getBytes(StandardCharsets.UTF_8);
             AtomicFile.of(archive).write(image(layer, config));
-            return new NodeSpec.ImageArchive(archive, REFERENCE, content);
+            return new ImageArchive(archive, REFERENCE, content);
         } catch (IOException e) {
             throw new BeltException.InvalidInput(
                     ProvisionProblem.IMAGE_UNREADABLE,

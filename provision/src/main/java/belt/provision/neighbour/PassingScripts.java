@@ -2,8 +2,8 @@ package belt.provision.neighbour;
 
 import static belt.core.ShellWords.quote;
 
-import belt.provision.NodePaths;
 import belt.provision.step.NodeBundle;
+import belt.provision.system.NodePaths;
 
 /// The shell scripts by which machines pass a file on. They run as root by `/bin/sh`.
 final class PassingScripts {

@@ -4,11 +4,11 @@ import static belt.core.ShellWords.quote;
 
 import belt.core.BeltException;
 import belt.core.Sha256;
-import belt.provision.NodePaths;
 import belt.provision.image.TarWriter;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
+import belt.provision.system.NodePaths;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

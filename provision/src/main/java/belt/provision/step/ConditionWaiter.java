@@ -4,7 +4,7 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.ShellWords;
 import belt.core.StopRequest;
-import belt.provision.ProvisionProblem;
+import belt.provision.problem.ProvisionProblem;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.Patience;
 import belt.provision.ssh.RemoteCommand;

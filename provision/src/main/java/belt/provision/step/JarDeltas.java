@@ -3,10 +3,10 @@ package belt.provision.step;
 import static belt.core.ShellWords.quote;
 
 import belt.core.Sha256;
-import belt.provision.NodePaths;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
+import belt.provision.system.NodePaths;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,7 +2,7 @@ package belt.provision.step;
 
 import belt.core.BeltException;
 import belt.core.Sha256;
-import belt.provision.ProvisionProblem;
+import belt.provision.problem.ProvisionProblem;
 import belt.provision.system.Glibc;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,14 +2,14 @@ package belt.provision.step;
 
 import belt.core.BeltException;
 import belt.core.StopRequest;
-import belt.provision.NodePaths;
-import belt.provision.ProvisionProblem;
+import belt.provision.problem.ProvisionProblem;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.Patience;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
 import belt.provision.ssh.Upload;
 import belt.provision.ssh.connect.SshProblem;
+import belt.provision.system.NodePaths;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

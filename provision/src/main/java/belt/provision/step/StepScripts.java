@@ -3,7 +3,7 @@ package belt.provision.step;
 import static belt.core.ShellWords.quote;
 
 import belt.core.BeltException;
-import belt.provision.NodePaths;
+import belt.provision.system.NodePaths;
 import belt.provision.system.PackageManager;
 import belt.provision.system.Proxy;
 import java.util.List;

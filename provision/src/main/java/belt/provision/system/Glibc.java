@@ -2,7 +2,7 @@ package belt.provision.system;
 
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
-import belt.provision.ProvisionProblem;
+import belt.provision.problem.ProvisionProblem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package belt.provision.system;
 
 import belt.core.BeltException;
-import belt.provision.ProvisionProblem;
+import belt.provision.problem.ProvisionProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
-import belt.provision.NodeSpec.ImageArchive;
-import belt.provision.ProvisionProblem;
+import belt.provision.problem.ProvisionProblem;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package belt.provision.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.BeltException;
-import belt.provision.ProvisionProblem;
+import belt.provision.problem.ProvisionProblem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

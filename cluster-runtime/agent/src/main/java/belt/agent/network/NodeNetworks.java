@@ -19,7 +19,7 @@ import belt.model.NetworkSpec;
 import belt.model.PortConfig;
 import belt.model.TaskId;
 import belt.overlay.diagnosis.NodeDiagnosis;
-import belt.overlay.kernel.Host;
+import belt.overlay.host.Host;
 import belt.overlay.kernel.KernelNetworks;
 import belt.overlay.kernel.NetworkNamespaces;
 import belt.overlay.kernel.TaskNetworks;

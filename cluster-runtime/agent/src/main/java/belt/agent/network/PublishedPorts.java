@@ -15,7 +15,7 @@ import belt.model.NodeId;
 import belt.model.Protocol;
 import belt.model.ServiceId;
 import belt.model.TaskId;
-import belt.overlay.kernel.MeshEntrance;
+import belt.overlay.desired.MeshEntrance;
 import belt.overlay.table.NetworkTable;
 import belt.overlay.table.NetworkTable.PortKey;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package belt.control.allocator;
 
-import belt.control.ControlProblem;
+import belt.control.problem.ControlProblem;
 import belt.core.BeltException;
 import belt.model.Cluster;
 import belt.model.Meta;

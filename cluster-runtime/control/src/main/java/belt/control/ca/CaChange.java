@@ -14,10 +14,10 @@ import belt.pki.CertificateRole;
 import belt.pki.ClusterCa;
 import belt.pki.Credentials;
 import belt.pki.Member;
-import belt.pki.MemberCheck;
 import belt.pki.NodeIdentity;
 import belt.pki.Pem;
 import belt.pki.PkiProblem;
+import belt.pki.tls.MemberCheck;
 import java.util.LinkedHashSet;
 import java.util.List;
 

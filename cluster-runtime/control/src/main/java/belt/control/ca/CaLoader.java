@@ -6,11 +6,11 @@ import belt.model.Cluster;
 import belt.model.ExternalCa;
 import belt.model.RootRotation;
 import belt.pki.ClusterCa;
-import belt.pki.CurrentIdentity;
 import belt.pki.NodeIdentity;
 import belt.pki.Pem;
 import belt.pki.PkiProblem;
-import belt.pki.TlsContexts;
+import belt.pki.tls.CurrentIdentity;
+import belt.pki.tls.TlsContexts;
 import java.time.InstantSource;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package belt.control.constraint;
 
-import belt.control.ControlProblem;
+import belt.control.problem.ControlProblem;
 import belt.core.BeltException;
 import belt.core.Constraint;
 import belt.model.Node;

@@ -9,7 +9,7 @@ import belt.model.NodeId;
 import belt.model.StoredFile;
 import belt.model.Task;
 import belt.model.TaskState;
-import belt.pki.DataKey;
+import belt.pki.storage.DataKey;
 import belt.store.Store;
 import belt.store.View;
 import java.util.Optional;

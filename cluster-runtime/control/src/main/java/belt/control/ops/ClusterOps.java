@@ -9,7 +9,7 @@ import belt.model.ManagerLock;
 import belt.model.Node;
 import belt.model.SigningCa;
 import belt.pki.JoinToken;
-import belt.pki.UnlockKey;
+import belt.pki.storage.UnlockKey;
 import belt.store.Action;
 import belt.store.Proposer;
 import belt.store.Store;

@@ -9,7 +9,7 @@ import belt.model.Meta;
 import belt.model.Node;
 import belt.model.Service;
 import belt.model.StoredFile;
-import belt.pki.DataKey;
+import belt.pki.storage.DataKey;
 import belt.store.Action;
 import belt.store.Proposer;
 import belt.store.Store;

@@ -1,6 +1,6 @@
 package belt.control.ops;
 
-import belt.control.ControlProblem;
+import belt.control.problem.ControlProblem;
 import belt.core.BeltException;
 import belt.core.ByteSize;
 import belt.model.FileKind;

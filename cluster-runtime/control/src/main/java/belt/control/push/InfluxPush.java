@@ -3,7 +3,7 @@ package belt.control.push;
 import belt.core.Backoff;
 import belt.model.Cluster;
 import belt.model.FileKind;
-import belt.pki.DataKey;
+import belt.pki.storage.DataKey;
 import belt.store.Store;
 import belt.store.View;
 import java.io.IOException;

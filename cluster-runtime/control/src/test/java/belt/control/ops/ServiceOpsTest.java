@@ -3,9 +3,9 @@ package belt.control.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.control.ControlProblem;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
+import belt.control.problem.ControlProblem;
 import belt.core.BeltException;
 import belt.model.Service;
 import belt.model.ServiceId;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.api.Message;
-import belt.control.ControlProblem;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.ops.NodeOps;
+import belt.control.problem.ControlProblem;
 import belt.core.Bytes;
 import belt.model.FileKind;
 import belt.model.Location;

@@ -13,7 +13,7 @@ import belt.model.NodeDescription;
 import belt.pki.ClusterCa;
 import belt.pki.JoinToken;
 import belt.pki.NodeIdentity;
-import belt.pki.UnlockKey;
+import belt.pki.storage.UnlockKey;
 import belt.store.Action;
 import java.security.SecureRandom;
 import java.time.InstantSource;

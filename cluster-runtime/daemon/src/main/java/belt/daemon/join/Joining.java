@@ -14,7 +14,7 @@ import belt.pki.Challenge;
 import belt.pki.FormerIdentity;
 import belt.pki.JoinToken;
 import belt.pki.NodeIdentity;
-import belt.pki.TokenCheck;
+import belt.pki.tls.TokenCheck;
 import belt.transport.DialOptions;
 import belt.transport.StreamClient;
 import java.net.InetSocketAddress;

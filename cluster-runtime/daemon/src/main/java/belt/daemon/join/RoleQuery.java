@@ -4,12 +4,11 @@ import belt.api.Message;
 import belt.api.Message.ManagerAddress;
 import belt.core.BeltException;
 import belt.daemon.config.HostPort;
-import belt.daemon.membership.ForceNewCluster;
 import belt.daemon.stream.Exchange;
 import belt.model.NodeId;
 import belt.pki.CertificateRequest;
-import belt.pki.CurrentIdentity;
 import belt.pki.NodeIdentity;
+import belt.pki.tls.CurrentIdentity;
 import belt.transport.DialOptions;
 import belt.transport.StreamClient;
 import java.time.Duration;
@@ -25,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Asks the other managers for this node's role, before it resumes the log of an earlier run. In the meantime the
-/// cluster may have continued without it ({@link ForceNewCluster}): two managers that return together with the old log
+/// cluster may have continued without it (`--force-new-cluster`): two managers that return together with the old log
 /// would otherwise elect a leader of their own. The request is a certificate renewal, which only a leader answers;
 /// without a leader, the node resumes its previous role.
 public final class RoleQuery {

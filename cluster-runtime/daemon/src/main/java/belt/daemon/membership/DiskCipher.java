@@ -1,7 +1,7 @@
 package belt.daemon.membership;
 
 import belt.core.Bytes;
-import belt.pki.DataKey;
+import belt.pki.storage.DataKey;
 import belt.raft.LogCipher;
 import java.security.SecureRandom;
 

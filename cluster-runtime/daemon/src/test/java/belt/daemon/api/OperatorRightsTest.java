@@ -15,7 +15,7 @@ import belt.pki.Operator;
 import belt.pki.OperatorCa;
 import belt.pki.OperatorRole;
 import belt.pki.Pem;
-import belt.pki.TlsContexts;
+import belt.pki.tls.TlsContexts;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.time.Duration;

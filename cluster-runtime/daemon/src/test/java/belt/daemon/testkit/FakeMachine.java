@@ -19,7 +19,7 @@ import belt.model.NodeId;
 import belt.model.Platform;
 import belt.model.Resources;
 import belt.overlay.diagnosis.NodeDiagnosis;
-import belt.pki.CurrentIdentity;
+import belt.pki.tls.CurrentIdentity;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package belt.daemon.testkit;
 
 import belt.client.ClusterClient;
-import belt.client.Patience;
-import belt.client.Route;
+import belt.client.link.Patience;
+import belt.client.link.Route;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.daemon.Daemon;

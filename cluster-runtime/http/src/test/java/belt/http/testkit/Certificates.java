@@ -6,7 +6,7 @@ import belt.pki.Operator;
 import belt.pki.OperatorCa;
 import belt.pki.OperatorRole;
 import belt.pki.Pem;
-import belt.pki.TlsContexts;
+import belt.pki.tls.TlsContexts;
 import java.security.KeyPair;
 import java.security.PublicKey;
 import java.time.InstantSource;

@@ -2,7 +2,7 @@ package belt.overlay.diagnosis;
 
 import belt.model.ServiceId;
 import belt.net.probe.DropScript;
-import belt.overlay.kernel.Host;
+import belt.overlay.host.Host;
 import belt.overlay.kernel.KernelNetworks;
 import belt.overlay.kernel.ServiceForwarding;
 import belt.overlay.names.ResolverFile;

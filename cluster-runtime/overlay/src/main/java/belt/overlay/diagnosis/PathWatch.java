@@ -1,6 +1,6 @@
 package belt.overlay.diagnosis;
 
-import belt.overlay.kernel.Host;
+import belt.overlay.host.Host;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;

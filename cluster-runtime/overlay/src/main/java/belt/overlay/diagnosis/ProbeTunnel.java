@@ -3,8 +3,8 @@ package belt.overlay.diagnosis;
 import belt.linux.Command;
 import belt.overlay.diagnosis.ProbeOrder.Peer;
 import belt.overlay.diagnosis.ProbeReport.Tunnel;
-import belt.overlay.kernel.Host;
-import belt.overlay.kernel.NetworkMtu;
+import belt.overlay.host.Host;
+import belt.overlay.host.NetworkMtu;
 import java.util.ArrayList;
 import java.util.List;
 

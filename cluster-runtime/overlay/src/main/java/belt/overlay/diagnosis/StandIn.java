@@ -3,7 +3,7 @@ package belt.overlay.diagnosis;
 import belt.linux.Command;
 import belt.linux.NetNamespace;
 import belt.net.Cidr;
-import belt.overlay.kernel.Host;
+import belt.overlay.host.Host;
 import java.math.BigInteger;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package belt.overlay.diagnosis;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.model.Protocol;
-import belt.overlay.kernel.Host;
+import belt.overlay.host.Host;
 import belt.overlay.kernel.ServiceForwarding;
 import belt.overlay.kernel.ServiceForwarding.Endpoint;
 import belt.overlay.kernel.ServiceForwarding.OnNetwork;

@@ -2,6 +2,9 @@ package belt.overlay.kernel;
 
 import belt.api.Message.NetworkDelivery;
 import belt.core.BeltException;
+import belt.overlay.desired.MacAddress;
+import belt.overlay.host.Host;
+import belt.overlay.host.NetworkMtu;
 import belt.overlay.table.NetworkTable;
 import java.util.List;
 import java.util.Set;

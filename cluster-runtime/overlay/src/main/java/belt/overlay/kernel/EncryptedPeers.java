@@ -1,6 +1,7 @@
 package belt.overlay.kernel;
 
 import belt.linux.Command;
+import belt.overlay.host.Host;
 import java.util.Set;
 import java.util.stream.Collectors;
 

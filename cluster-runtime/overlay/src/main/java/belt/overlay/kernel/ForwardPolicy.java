@@ -1,6 +1,8 @@
 package belt.overlay.kernel;
 
 import belt.linux.Sysctl;
+import belt.overlay.desired.MeshRules;
+import belt.overlay.host.Host;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

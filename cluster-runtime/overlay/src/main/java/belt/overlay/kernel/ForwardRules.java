@@ -1,6 +1,8 @@
 package belt.overlay.kernel;
 
 import belt.linux.Command;
+import belt.overlay.desired.MeshRules;
+import belt.overlay.host.Host;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package belt.overlay.kernel;
 
 import belt.core.BeltException;
 import belt.model.Protocol;
+import belt.overlay.host.OverlayProblem;
 import belt.overlay.kernel.TaskNetworks.HostPort;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 package belt.overlay.kernel;
 
+import belt.overlay.host.Host;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,7 +1,12 @@
 package belt.overlay.kernel;
 
 import belt.linux.Command;
-import belt.overlay.kernel.KernelEntry.Kind;
+import belt.overlay.desired.FilterText;
+import belt.overlay.desired.KernelEntry;
+import belt.overlay.desired.KernelEntry.Kind;
+import belt.overlay.desired.MeshRouting;
+import belt.overlay.desired.MeshRules;
+import belt.overlay.host.Host;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,12 @@
 package belt.overlay.kernel;
 
 import belt.core.BeltException;
+import belt.overlay.desired.DesiredState;
+import belt.overlay.desired.FilterText;
+import belt.overlay.desired.KernelEntry;
+import belt.overlay.desired.MeshRouting;
+import belt.overlay.desired.MeshRules;
+import belt.overlay.host.Host;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -3,6 +3,8 @@ package belt.overlay.kernel;
 import belt.core.BeltException;
 import belt.linux.Command;
 import belt.linux.NetNamespace;
+import belt.overlay.host.Host;
+import belt.overlay.host.OverlayProblem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,12 @@ package belt.overlay.kernel;
 
 import belt.api.Message.NetworkDelivery;
 import belt.linux.Sysctl;
+import belt.overlay.desired.DesiredState;
+import belt.overlay.desired.Marks;
+import belt.overlay.desired.MeshRouting;
+import belt.overlay.desired.MeshRules;
+import belt.overlay.host.Host;
+import belt.overlay.host.NetworkMtu;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

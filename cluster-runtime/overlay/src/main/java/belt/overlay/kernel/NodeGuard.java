@@ -1,6 +1,9 @@
 package belt.overlay.kernel;
 
 import belt.core.BeltException;
+import belt.overlay.desired.DesiredState;
+import belt.overlay.desired.GuardRules;
+import belt.overlay.host.Host;
 import belt.overlay.table.NetworkTable;
 import java.util.List;
 import java.util.regex.Pattern;

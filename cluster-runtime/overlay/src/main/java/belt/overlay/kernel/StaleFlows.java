@@ -7,6 +7,7 @@ import belt.api.Message.NetworkDelivery;
 import belt.api.Message.NetworkService;
 import belt.core.BeltException;
 import belt.linux.TrackedFlows;
+import belt.overlay.host.Host;
 import belt.overlay.table.NetworkTable;
 import java.util.HashMap;
 import java.util.HashSet;

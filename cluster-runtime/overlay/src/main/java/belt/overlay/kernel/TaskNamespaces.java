@@ -8,6 +8,8 @@ import belt.model.Network.Subnet;
 import belt.model.NetworkAttachment;
 import belt.model.Protocol;
 import belt.net.Cidr;
+import belt.overlay.host.Host;
+import belt.overlay.host.OverlayProblem;
 import belt.overlay.kernel.TaskNetworks.Joined;
 import java.util.ArrayList;
 import java.util.List;

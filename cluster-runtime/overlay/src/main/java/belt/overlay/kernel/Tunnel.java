@@ -4,6 +4,7 @@ import belt.linux.Command;
 import belt.linux.HeldNamespace;
 import belt.linux.Sysctl;
 import belt.net.Cidr;
+import belt.overlay.host.Host;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

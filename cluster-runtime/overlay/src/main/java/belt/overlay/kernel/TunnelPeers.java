@@ -4,6 +4,8 @@ import belt.api.Message.Endpoint;
 import belt.api.Message.Gateway;
 import belt.api.Message.NetworkDelivery;
 import belt.api.Message.SitePeer;
+import belt.overlay.desired.DesiredState;
+import belt.overlay.host.Host;
 import belt.overlay.table.NetworkTable;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -4,6 +4,8 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.linux.Command;
 import belt.net.Cidr;
+import belt.overlay.host.Host;
+import belt.overlay.host.OverlayProblem;
 import belt.overlay.kernel.TunnelPeers.Peer;
 import java.nio.file.Path;
 import java.time.Duration;

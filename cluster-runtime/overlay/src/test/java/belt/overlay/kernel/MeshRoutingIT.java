@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.Message.Gateway;
 import belt.model.Protocol;
+import belt.overlay.desired.MeshEntrance;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package belt.overlay.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.model.NetworkAttachment;
+import belt.overlay.desired.MacAddress;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

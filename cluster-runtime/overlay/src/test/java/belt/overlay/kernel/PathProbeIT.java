@@ -13,6 +13,7 @@ import belt.overlay.diagnosis.ProbeOrder.Peer;
 import belt.overlay.diagnosis.ProbeReport;
 import belt.overlay.diagnosis.ProbeReport.Heard;
 import belt.overlay.diagnosis.ProbeReport.Tunnel;
+import belt.overlay.host.Host;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -6,6 +6,7 @@ import belt.api.Message.MeshPort;
 import belt.core.Deadline;
 import belt.linux.AddressSet;
 import belt.model.Protocol;
+import belt.overlay.desired.PingRules;
 import belt.overlay.names.NameIndex;
 import belt.overlay.peers.PingTargets;
 import belt.overlay.table.NetworkTable;

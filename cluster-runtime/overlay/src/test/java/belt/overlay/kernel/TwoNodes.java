@@ -10,6 +10,7 @@ import belt.linux.Command;
 import belt.linux.NetNamespace;
 import belt.model.Network;
 import belt.model.Protocol;
+import belt.overlay.host.Host;
 import belt.overlay.table.NetworkTable.PortKey;
 import java.nio.file.Path;
 import java.time.Clock;

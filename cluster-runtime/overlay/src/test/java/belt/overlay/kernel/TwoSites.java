@@ -10,6 +10,8 @@ import belt.linux.Command;
 import belt.linux.NetNamespace;
 import belt.model.Location;
 import belt.model.Network;
+import belt.overlay.desired.PortGuard;
+import belt.overlay.host.Host;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;

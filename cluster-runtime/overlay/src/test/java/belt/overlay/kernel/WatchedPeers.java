@@ -3,6 +3,7 @@ package belt.overlay.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Deadline;
+import belt.overlay.host.Host;
 import belt.overlay.peers.PeerWatch;
 import belt.overlay.peers.PingTargets;
 import belt.overlay.table.Peer;

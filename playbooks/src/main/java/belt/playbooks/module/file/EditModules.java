@@ -1,9 +1,9 @@
 package belt.playbooks.module.file;
 
-import belt.playbooks.jinja.PythonRegex;
 import belt.playbooks.module.ModulePlan;
 import belt.playbooks.module.NodePath;
 import belt.playbooks.module.NodeProbe;
+import belt.playbooks.python.PythonRegex;
 import belt.playbooks.task.Arguments;
 import java.util.Optional;
 import java.util.regex.PatternSyntaxException;

@@ -3,9 +3,9 @@ package belt.playbooks.module.file;
 import static belt.core.ShellWords.quote;
 
 import belt.playbooks.PlaybookProblem;
-import belt.playbooks.jinja.PythonRegex;
 import belt.playbooks.module.ModulePlan;
 import belt.playbooks.module.NodeProbe;
+import belt.playbooks.python.PythonRegex;
 import belt.playbooks.task.Arguments;
 import belt.playbooks.task.Wildcard;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package belt.playbooks.module.file;
 
-import belt.playbooks.jinja.PythonRegex;
+import belt.playbooks.python.PythonRegex;
 import java.util.Optional;
 import java.util.regex.Matcher;
 

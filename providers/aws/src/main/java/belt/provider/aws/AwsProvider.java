@@ -20,6 +20,8 @@ import belt.provider.RegionOffer;
 import belt.provider.Selection;
 import belt.provider.Site;
 import belt.provider.SizeOffer;
+import belt.provider.aws.api.Ec2Region;
+import belt.provider.aws.api.RequestThrottle;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,9 @@
 package belt.provider.aws;
 
 import belt.provider.Surroundings;
+import belt.provider.aws.api.Ec2Failures;
+import belt.provider.aws.api.Ec2Region;
+import belt.provider.aws.api.RequestThrottle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

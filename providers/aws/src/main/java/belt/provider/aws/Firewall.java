@@ -4,6 +4,7 @@ import belt.provider.FirewallPlan;
 import belt.provider.FirewallPlan.Change;
 import belt.provider.FirewallPlan.Kind;
 import belt.provider.FirewallRule;
+import belt.provider.aws.api.Ec2Region;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.provider.ImageOffer;
 import belt.provider.ProviderProblem;
+import belt.provider.aws.api.Ec2Region;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -5,6 +5,7 @@ import belt.provider.Machine;
 import belt.provider.MachineState;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderProblem;
+import belt.provider.aws.api.Ec2Region;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;

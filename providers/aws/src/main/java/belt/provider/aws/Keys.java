@@ -2,6 +2,8 @@ package belt.provider.aws;
 
 import belt.core.BeltException;
 import belt.core.Sha256;
+import belt.provider.aws.api.AwsProblem;
+import belt.provider.aws.api.Ec2Region;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

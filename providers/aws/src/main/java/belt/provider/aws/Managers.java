@@ -2,6 +2,7 @@ package belt.provider.aws;
 
 import belt.provider.Machine;
 import belt.provider.ProviderContext;
+import belt.provider.aws.api.Ec2Region;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

@@ -1,6 +1,8 @@
 package belt.provider.aws;
 
 import belt.core.BeltException;
+import belt.provider.aws.api.AwsProblem;
+import belt.provider.aws.api.Ec2Region;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,7 @@
 package belt.provider.aws;
 
 import belt.core.BeltException;
+import belt.provider.aws.api.Ec2Region;
 import java.util.HashSet;
 import java.util.Set;
 import software.amazon.awssdk.services.ec2.model.DescribeInstanceTypeOfferingsResponse;

@@ -7,6 +7,7 @@ import belt.provider.Machine;
 import belt.provider.MachineSize;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderProblem;
+import belt.provider.aws.api.Ec2Region;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import belt.provider.Batch;
 import belt.provider.CreatePlan;
 import belt.provider.MachineSpec;
 import belt.provider.ProviderContext;
+import belt.provider.aws.api.Ec2Region;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

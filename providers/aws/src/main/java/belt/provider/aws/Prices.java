@@ -3,6 +3,7 @@ package belt.provider.aws;
 import belt.core.FileFailure;
 import belt.provider.Price;
 import belt.provider.ProviderOptions;
+import belt.provider.aws.api.Ec2Region;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

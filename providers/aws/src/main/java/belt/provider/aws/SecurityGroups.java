@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.provider.FirewallRule;
 import belt.provider.FirewallRule.Members;
 import belt.provider.ProviderContext;
+import belt.provider.aws.api.Ec2Region;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package belt.provider.aws;
 import belt.core.BeltException;
 import belt.provider.MachineNetwork;
 import belt.provider.Site;
+import belt.provider.aws.api.Ec2Region;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

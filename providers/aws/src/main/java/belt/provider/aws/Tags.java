@@ -3,6 +3,7 @@ package belt.provider.aws;
 import belt.core.BeltException;
 import belt.provider.Batch;
 import belt.provider.MachineSpec;
+import belt.provider.aws.api.AwsProblem;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,7 @@ import belt.core.Nearest;
 import belt.provider.MachineSize;
 import belt.provider.ProviderProblem;
 import belt.provider.SizeOffer;
+import belt.provider.aws.api.Ec2Region;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

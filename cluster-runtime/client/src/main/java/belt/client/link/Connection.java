@@ -1,0 +1,171 @@
+package belt.client.link;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// One connection with the part of HTTP/1.1 that the Docker API uses: bodies with a length, chunked ones, and ones
+/// that end with the connection. Used by one request at a time.
+public final class Connection implements AutoCloseable {
+    /// A response.
+    ///
+    /// @param headers names in lower case
+    /// @param body must be read to its end before the connection is used again
+    public record Answer(int status, Map<String, String> headers, InputStream body) {
+        public String header(String name) {
+            return headers.getOrDefault(name, "");
+        }
+
+        public boolean reusable() {
+            boolean framed = headers.containsKey("content-length") || chunked();
+            return framed && !header("connection").equalsIgnoreCase("close");
+        }
+
+        boolean chunked() {
+            return header("transfer-encoding").toLowerCase(Locale.ROOT).contains("chunked");
+        }
+    }
+
+    private static final int MAX_LINE = 64 << 10;
+
+    private final Link link;
+    private final InputStream in;
+
+    /// Of the present request; null between two.
+    private @Nullable Patience patience;
+
+    public Connection(Link link) {
+        this.link = link;
+        this.in = new BufferedInputStream(new PatientInput(link.input()), 16384);
+    }
+
+    /// Continues reads that time out. The buffer above it reads only blocks.
+    private final class PatientInput extends FilterInputStream {
+        PatientInput(InputStream raw) {
+            super(raw);
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            Patience.Read read = () -> super.read(bytes, offset, length);
+            return patience == null ? read.run() : patience.await(link, read);
+        }
+    }
+
+    /// Sends a request and reads the response's head.
+    public Answer exchange(String method, String path, String host, byte[] body, Patience waits)
+            throws IOException {
+        return exchange(method, path, host, body, waits, "");
+    }
+
+    /// Like the above, with additional header lines, each with its line end.
+    public Answer exchange(
+            String method, String path, String host, byte[] body, Patience waits, String more)
+            throws IOException {
+        var head = new StringBuilder(200);
+        head.append(method).append(' ').append(path).append(" HTTP/1.1\r\nHost: ").append(host);
+        head.append("\r\nUser-Agent: belt\r\nAccept: */*\r\n");
+        if (body.length > 0) {
+            head.append("Content-Type: application/json\r\n");
+        }
+        if (body.length > 0 || method.equals("POST")) {
+            head.append("Content-Length: ").append(body.length).append("\r\n");
+        }
+        head.append(more).append("\r\n");
+        var message = new ByteArrayOutputStream();
+        message.write(head.toString().getBytes(StandardCharsets.US_ASCII));
+        message.write(body);
+        patience = waits;
+        link.limitReads(waits.connect());
+        link.output().write(message.toByteArray());
+        link.output().flush();
+        return answer(method);
+    }
+
+    /// Whether the server has closed the connection since the last response. No other data is expected then.
+    public boolean hasEnded() {
+        patience = null;
+        try {
+            link.limitReads(Duration.ofMillis(1));
+            in.read();
+            return true;
+        } catch (SocketTimeoutException _) {
+            return false;
+        } catch (IOException _) {
+            return true;
+        }
+    }
+
+    /// Removes the read timeout for the body.
+    public void waitForEver() throws IOException {
+        link.limitReads(Duration.ZERO);
+    }
+
+    private Answer answer(String method) throws IOException {
+        String[] words = line(in).split(" ", 3);
+        if (words.length < 2 || !words[0].startsWith("HTTP/1.")) {
+            throw new IOException("the answer is no HTTP");
+        }
+        int status = number(words[1], 10);
+        var headers = new LinkedHashMap<String, String>();
+        for (String line = line(in); !line.isEmpty(); line = line(in)) {
+            int colon = line.indexOf(':');
+            if (colon > 0) {
+                headers.put(
+                        line.substring(0, colon).strip().toLowerCase(Locale.ROOT),
+                        line.substring(colon + 1).strip());
+            }
+        }
+        if (status == 100) {
+            return answer(method);
+        }
+        if (method.equals("HEAD") || status == 204 || status == 304) {
+            headers.put("content-length", "0");
+            return new Answer(status, headers, InputStream.nullInputStream());
+        }
+        var plain = new Answer(status, headers, in);
+        if (plain.chunked()) {
+            return new Answer(status, headers, new Chunks(in));
+        }
+        String length = plain.header("content-length");
+        return length.isEmpty()
+                ? plain
+                : new Answer(status, headers, new Limited(in, number(length, 10)));
+    }
+
+    static int number(String text, int radix) throws IOException {
+        try {
+            return Integer.parseInt(text, radix);
+        } catch (NumberFormatException e) {
+            throw new IOException("the answer is no HTTP: '" + text + "' is no number", e);
+        }
+    }
+
+    static String line(InputStream in) throws IOException {
+        var line = new ByteArrayOutputStream(80);
+        for (int c = in.read(); c != '\n'; c = in.read()) {
+            if (c < 0 || line.size() > MAX_LINE) {
+                throw new EOFException("the connection was closed");
+            }
+            if (c != '\r') {
+                line.write(c);
+            }
+        }
+        return line.toString(StandardCharsets.ISO_8859_1);
+    }
+
+    @Override
+    public void close() {
+        link.close();
+    }
+}

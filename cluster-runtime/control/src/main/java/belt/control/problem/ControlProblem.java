@@ -1,0 +1,100 @@
+package belt.control.problem;
+
+import belt.core.ProblemCode;
+
+/// Why the leader rejects a request. The messages are Swarm's own texts, which clients match.
+public enum ControlProblem implements ProblemCode {
+    OUT_OF_SEQUENCE(
+            "control.out-of-sequence",
+            "Read the object again and repeat the change: somebody else changed it"),
+    NAME_TAKEN("control.name-taken", "Choose another name, or remove the service that has it"),
+    NOT_FOUND("control.not-found", "List the objects with belt service ls or belt node ls"),
+    PORT_TAKEN(
+            "control.port-taken", "Publish another port, or remove the service that publishes it"),
+    INVALID_SPEC("control.invalid-spec", "Change the field that the message names"),
+    UNSUPPORTED(
+            "control.unsupported",
+            "Remove the service and create it again with the other name or mode"),
+    LAST_MANAGER("control.last-manager", "Promote another node first: belt node promote NODE"),
+    QUORUM(
+            "control.quorum-would-be-lost",
+            "Bring the unreachable managers back first, or promote more nodes"),
+    STILL_MANAGER("control.still-manager", "Demote the node first: belt node demote NODE"),
+    NODE_NOT_DOWN("control.node-not-down", "Stop the node first, or remove it with --force"),
+    NODE_PENDING(
+            "control.node-pending",
+            "Let the node in with belt node accept NODE, or remove it with belt node rm NODE"),
+    NO_PREVIOUS_SPEC(
+            "control.no-previous-spec", "Update the service instead: it was never changed before"),
+    TOO_MANY_TASKS(
+            "control.too-many-tasks",
+            "Ask for fewer tasks, or give the managers more memory: belt manager upgrade --size"),
+    FILES_TOO_LARGE(
+            "control.files-too-large",
+            "Remove unused secrets and configs, or give the managers more memory: belt manager upgrade --size"),
+    NO_CLUSTER("control.no-cluster", "Make a cluster first: belt docker swarm init"),
+    BAD_CONSTRAINT(
+            "control.bad-constraint",
+            "Write each constraint as KEY==VALUE or KEY!=VALUE, such as node.labels.zone==a"),
+    BAD_TOKEN(
+            "control.bad-token",
+            "Fetch the present token with belt docker swarm join-token worker"),
+    FILE_NAME_TAKEN(
+            "control.file-name-taken",
+            "Choose another name, or remove the secret or config that has it"),
+    FILE_MISSING(
+            "control.file-missing",
+            "Create the secret or config first: belt docker secret create NAME FILE"),
+    FILE_IN_USE(
+            "control.file-in-use",
+            "Take it out of the services that the message names, then remove it"),
+    NETWORK_NAME_TAKEN(
+            "control.network-name-taken", "Choose another name, or remove the network that has it"),
+    NETWORK_MISSING(
+            "control.network-missing",
+            "Create the network first: belt docker network create --driver overlay NAME"),
+    NETWORK_IN_USE(
+            "control.network-in-use",
+            "Take the network out of what the message names, then remove it"),
+    NETWORK_FULL(
+            "control.network-full",
+            "Remove services or containers from the network, or use one with a larger subnet"),
+    PREDEFINED_NETWORK(
+            "control.predefined-network", "Choose another name: every node has this network"),
+    NO_WIREGUARD(
+            "control.no-wireguard",
+            "Install the packages wireguard-tools and wireguard-go on the node"),
+    NOT_ATTACHABLE(
+            "control.not-attachable",
+            "Create the network with --attachable to let single containers join it"),
+    BAD_SUBNET(
+            "control.bad-subnet",
+            "Choose another subnet, or leave it out: the cluster then takes a free one"),
+    MANAGER_TOO_OLD(
+            "control.manager-too-old", "Upgrade beltd on the manager that the message names"),
+    MANAGER_UNREACHABLE("control.manager-unreachable", "Promote a node that has a public address"),
+    LOG_NOT_ENCRYPTED(
+            "control.log-not-encrypted",
+            "Continue the cluster from a backup: belt cluster backup, then belt cluster restore"),
+    NODE_TOO_OLD(
+            "control.node-too-old",
+            "Upgrade beltd on the node that the message names, or remove the node if it is gone");
+
+    private final String id;
+    private final String fix;
+
+    ControlProblem(String id, String fix) {
+        this.id = id;
+        this.fix = fix;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public String fix() {
+        return fix;
+    }
+}

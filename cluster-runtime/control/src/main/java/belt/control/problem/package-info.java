@@ -1,0 +1,5 @@
+/// The codes of what the leader refuses.
+@NullMarked
+package belt.control.problem;
+
+import org.jspecify.annotations.NullMarked;

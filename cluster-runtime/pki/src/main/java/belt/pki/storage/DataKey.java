@@ -1,0 +1,97 @@
+package belt.pki.storage;
+
+import belt.core.BeltException;
+import belt.core.Bytes;
+import belt.core.Secret;
+import belt.pki.CryptoProvider;
+import belt.pki.PkiProblem;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.Provider;
+import java.security.SecureRandom;
+import java.util.Base64;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/// The key with which the managers encrypt the content of secrets and configs before it goes into the log: AES-256 in
+/// GCM, with a random nonce of 12 bytes in front of each ciphertext.
+public final class DataKey {
+    private static final String CIPHER = "AES/GCM/NoPadding";
+    private static final int KEY_BYTES = 32;
+    private static final int NONCE_BYTES = 12;
+    private static final int TAG_BITS = 128;
+
+    /// The native provider copies its input and output, which a snapshot is too large for.
+    private static final int MAX_NATIVE_BYTES = 4 << 20;
+
+    private final Secret text;
+    private final SecretKeySpec key;
+
+    private DataKey(Secret text) {
+        this.text = text;
+        this.key = new SecretKeySpec(Base64.getDecoder().decode(text.reveal()), "AES");
+    }
+
+    /// A new key.
+    public static DataKey create(SecureRandom random) {
+        byte[] key = new byte[KEY_BYTES];
+        random.nextBytes(key);
+        return new DataKey(Secret.of(Base64.getEncoder().encodeToString(key)));
+    }
+
+    /// Reads a key that {@link #text()} wrote.
+    public static DataKey of(Secret text) {
+        return new DataKey(text);
+    }
+
+    /// The key as the cluster stores it, in base 64.
+    public Secret text() {
+        return text;
+    }
+
+    /// Encrypts.
+    ///
+    /// @param owner the object that the content belongs to; the content cannot be passed off as that of another one
+    public Bytes seal(Bytes content, String owner, SecureRandom random) {
+        byte[] nonce = new byte[NONCE_BYTES];
+        random.nextBytes(nonce);
+        byte[] plain = content.toArray();
+        byte[] sealed = new byte[NONCE_BYTES + plain.length + TAG_BITS / 8];
+        System.arraycopy(nonce, 0, sealed, 0, NONCE_BYTES);
+        try {
+            Cipher cipher = cipher(Cipher.ENCRYPT_MODE, nonce, owner, plain.length);
+            cipher.doFinal(plain, 0, plain.length, sealed, NONCE_BYTES);
+        } catch (GeneralSecurityException e) {
+            throw new BeltException.Bug("content of " + owner + " cannot be encrypted", e);
+        }
+        return Bytes.of(sealed);
+    }
+
+    /// Decrypts the result of {@link #seal} for the same owner.
+    ///
+    /// @throws BeltException.OperationFailed if it was changed, or belongs to another key or owner
+    public Bytes open(Bytes sealed, String owner) {
+        byte[] all = sealed.toArray();
+        try {
+            Cipher cipher = cipher(Cipher.DECRYPT_MODE, all, owner, all.length);
+            return Bytes.of(cipher.doFinal(all, NONCE_BYTES, all.length - NONCE_BYTES));
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw new BeltException.OperationFailed(
+                    PkiProblem.CONTENT_UNREADABLE,
+                    "the content of " + owner + " cannot be decrypted",
+                    e);
+        }
+    }
+
+    private Cipher cipher(int mode, byte[] nonce, String owner, int length)
+            throws GeneralSecurityException {
+        Provider fast =
+                length <= MAX_NATIVE_BYTES ? CryptoProvider.findNative().orElse(null) : null;
+        Cipher cipher =
+                fast == null ? Cipher.getInstance(CIPHER) : Cipher.getInstance(CIPHER, fast);
+        cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
+        cipher.updateAAD(owner.getBytes(StandardCharsets.UTF_8));
+        return cipher;
+    }
+}
