@@ -19,7 +19,7 @@ services:
     deploy:
       replicas: 3
       resources: {limits: {memory: 5M}}
-      placement: {constraints: [a==b]}
+      placement: {constraints: [node.labels.a==b]}
       update_config: {parallelism: 3, delay: 3s}
       labels: {q: 1}
 volumes: {first: {}, second: {labels: {x: 1}}, third: {}}

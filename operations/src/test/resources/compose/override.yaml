@@ -18,7 +18,7 @@ services:
     deploy:
       replicas: 0
       resources: {limits: {cpus: "1"}}
-      placement: {constraints: [c==d]}
+      placement: {constraints: [node.labels.c==d]}
       update_config: {delay: 4s}
       labels: {r: 1}
   b: {image: q}

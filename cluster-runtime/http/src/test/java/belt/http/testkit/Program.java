@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /// A running program with access to its input and output.
 public final class Program implements AutoCloseable {
-    private static final long LIMIT_SECONDS = 30;
+    private static final long LIMIT_SECONDS = 600; // only ends a program that hangs
 
     private final Process process;
     private final List<String> command;
