@@ -6,7 +6,7 @@ import java.time.Duration;
 public final class Durations {
     private Durations() {}
 
-    /// Reads one or more numbers with a unit each, from `d`, `h`, `m`, `s`, `ms`, `us`, `ns`; `0` needs no unit.
+    /// Reads one or more numbers with a unit each, from `w`, `d`, `h`, `m`, `s`, `ms`, `us`, `ns`; `0` needs no unit.
     ///
     /// @return the duration, never negative
     /// @throws BeltException.InvalidInput with code `duration.invalid`
@@ -28,7 +28,7 @@ public final class Durations {
             }
             String number = trimmed.substring(at, unitAt);
             double unit = unit(trimmed.substring(unitAt, end));
-            if (unit < 0 || !number.matches("\\d{1,15}(\\.\\d{1,9})?")) {
+            if (unit < 0 || !number.matches("\\d{1,15}(\\.\\d{0,9})?|\\.\\d{1,9}")) {
                 throw invalid(text);
             }
             nanos += Double.parseDouble(number) * unit;
@@ -47,6 +47,7 @@ public final class Durations {
     /// Nanoseconds of one unit; -1 if it is none.
     private static double unit(String unit) {
         return switch (unit) {
+            case "w" -> 604_800e9;
             case "d" -> 86_400e9;
             case "h" -> 3_600e9;
             case "m" -> 60e9;

@@ -4,47 +4,40 @@ import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.TextFile;
-import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
 import belt.operations.file.Compose;
 import belt.operations.file.FileProblem;
 import belt.operations.invocation.Environment;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Reads compose files: versions 2 to 3.13 and those without a version. Every error names file, line and column.
+///
+/// Docker's two tools do not agree on all files. So they are read twice: as `docker stack deploy` does, which counts, and as `docker
+/// compose` does, to tell the operator where that is something else.
 public final class ComposeReader {
-    private static final List<String> TOP =
-            List.of(
-                    "services",
-                    "networks",
-                    "volumes",
-                    "secrets",
-                    "configs",
-                    "name",
-                    "version",
-                    "include",
-                    "models");
-    private static final String NAME = "[a-zA-Z0-9._-]+";
-
+    private final List<String> files;
+    private final List<Path> variableFiles;
+    private final Path base;
     private final Environment environment;
-    private final Path folder;
-    private final Variables variables;
-    private final Map<String, String> places = new LinkedHashMap<>();
-    private final Set<String> ignored = new TreeSet<>();
 
-    private ComposeReader(Environment environment, Path folder, Map<String, String> known) {
+    /// Standard input can be read only once.
+    private final Map<String, String> texts = new LinkedHashMap<>();
+
+    ComposeReader(
+            List<String> files, List<Path> variableFiles, Path base, Environment environment) {
+        this.files = files;
+        this.variableFiles = variableFiles;
+        this.base = base;
         this.environment = environment;
-        this.folder = folder;
-        this.variables = new Variables(known);
     }
 
     /// Reads files, each laid over those before it.
@@ -61,32 +54,56 @@ public final class ComposeReader {
     /// @param variables files that take the place of `.env`, the last of which wins
     public static Compose read(
             List<String> files, List<Path> variables, Path base, Environment environment) {
+        var reader = new ComposeReader(files, variables, base, environment);
+        Compose stack;
+        try {
+            stack = reader.as(Tool.STACK);
+        } catch (BeltException.InvalidInput e) {
+            return reader.findAsCompose().orElseThrow(() -> e);
+        }
+        List<String> differing =
+                reader.findAsCompose()
+                        .map(other -> Disagreement.between(stack.content(), other.content()))
+                        .orElse(List.of());
+        if (differing.isEmpty()) {
+            return stack;
+        }
+        String notice =
+                "docker compose would read this differently: " + String.join(", ", differing);
+        return new Compose(
+                stack.content(),
+                stack.places(),
+                Stream.concat(stack.notices().stream(), Stream.of(notice)).toList());
+    }
+
+    private Optional<Compose> findAsCompose() {
+        try {
+            return Optional.of(as(Tool.COMPOSE));
+        } catch (BeltException.InvalidInput _) {
+            return Optional.empty();
+        }
+    }
+
+    Compose as(Tool tool) {
         Path first = base.resolve(files.getFirst()).toAbsolutePath().normalize();
-        Path parent = first.getParent();
-        Path folder = files.getFirst().equals("-") || parent == null ? base : parent;
-        var reader = new ComposeReader(environment, folder, known(environment, folder, variables));
-        Map<String, Object> merged = Map.of();
+        Path folder = files.getFirst().equals("-") ? base : first.resolveSibling("");
+        var findings = Findings.none();
+        var outside =
+                new Variables(
+                        tool, findings, name -> Optional.ofNullable(environment.env().get(name)));
+        Project project =
+                new Project(tool, folder, outside, findings).within(folder, variableFiles);
+        var layers = new ArrayList<Layer>();
         for (String file : files) {
-            Map<String, Object> next = reader.file(file, reader.text(file, base));
-            merged = merged.isEmpty() ? next : Merging.files(merged, next);
+            layers.addAll(
+                    new LayerReader().read(project, file, texts.computeIfAbsent(file, this::text)));
         }
-        return reader.finished(merged, files);
+        return finished(project, new Merging(project).layers(layers));
     }
 
-    private static Map<String, String> known(
-            Environment environment, Path folder, List<Path> given) {
-        Path usual = folder.resolve(".env");
-        boolean none = given.isEmpty() && !Files.isRegularFile(usual);
-        Map<String, String> known = environment.env();
-        for (Path file : none ? List.<Path>of() : given.isEmpty() ? List.of(usual) : given) {
-            known = DotEnv.addTo(environment.env(), known, file.toString(), text(file));
-        }
-        return known;
-    }
-
-    private String text(String file, Path base) {
+    private String text(String file) {
         if (!file.equals("-")) {
-            return text(base.resolve(file));
+            return Project.text(base.resolve(file));
         }
         try {
             return TextFile.decode("-", environment.in().readAllBytes());
@@ -98,112 +115,10 @@ public final class ComposeReader {
         }
     }
 
-    private static String text(Path file) {
-        try {
-            return TextFile.read(file);
-        } catch (NoSuchFileException e) {
-            throw new BeltException.InvalidInput(
-                    FileProblem.UNREADABLE, "file " + file + " does not exist", e);
-        } catch (IOException e) {
-            throw new BeltException.InvalidInput(
-                    FileProblem.UNREADABLE,
-                    "file " + file + " cannot be read: " + FileFailure.reason(e),
-                    e);
-        }
-    }
-
-    private Map<String, Object> file(String label, String text) {
-        YamlNode root = new Preparation(variables).document(YamlNode.read(label, text));
-        if (!root.isMapping()) {
-            throw root.bad(YamlProblem.BAD_VALUE, "a compose file has keys, such as services");
-        }
-        refuseOldest(root);
-        Map<String, YamlNode> top = root.entries(TOP);
-        var content = new LinkedHashMap<String, Object>();
-        head(top, content);
-        YamlNode services = top.get("services");
-        if (services != null && !services.isNull()) {
-            var reader = new ServiceReader(folder, variables, places);
-            var all = new LinkedHashMap<String, Object>();
-            services.entriesBesides("x-", List.of())
-                    .forEach((name, part) -> all.put(name(name, part), reader.read(name, part)));
-            content.put("services", all);
-            ignored.addAll(reader.ignored());
-        }
-        for (String section : Sections.names()) {
-            YamlNode part = top.get(section);
-            if (part != null && !part.isNull()) {
-                var all = new LinkedHashMap<String, Object>();
-                part.entriesBesides("x-", List.of())
-                        .forEach((name, each) ->
-                                all.put(name(name, each), entry(section, name, each)));
-                content.put(section, all);
-            }
-        }
-        return content;
-    }
-
-    /// Files of version 1 have no sections.
-    private static void refuseOldest(YamlNode root) {
-        root.entries(List.of())
-                .forEach((name, part) -> {
-                    boolean service =
-                            !TOP.contains(name)
-                                    && !name.startsWith("x-")
-                                    && part.isMapping()
-                                    && (part.entries(List.of()).containsKey("image")
-                                            || part.entries(List.of()).containsKey("build"));
-                    if (service) {
-                        throw part.bad(
-                                        YamlProblem.UNKNOWN_KEY,
-                                        "the service " + name + " stands outside of services")
-                                .withDetail(
-                                        "write services: above it, and indent it by two blanks");
-                    }
-                });
-    }
-
-    private Map<String, Object> entry(String section, String name, YamlNode part) {
-        Map<String, Object> entry = Sections.read(section, name, part);
-        places.put(Compose.path(section, name), part.where());
-        if (entry.get("file") instanceof String file) {
-            entry.put("file", folder.resolve(file).normalize().toString());
-        }
-        return entry;
-    }
-
-    private void head(Map<String, YamlNode> top, Map<String, Object> content) {
-        YamlNode version = top.get("version");
-        if (version != null && !version.text().matches("[23](\\.[0-9]+)?")) {
-            throw version.bad(
-                    YamlProblem.BAD_VALUE,
-                    "version is '" + version.text() + "'; belt reads 2 to 3.13, or none");
-        }
-        YamlNode include = top.get("include");
-        if (include != null) {
-            throw include.bad(ComposeProblem.UNSUPPORTED, "a stack has no include")
-                    .withDetail("name the files one after the other: -c a.yaml -c b.yaml");
-        }
-        if (top.containsKey("models")) {
-            ignored.add("models");
-        }
-        YamlNode name = top.get("name");
-        if (name != null && !name.isNull()) {
-            content.put("name", name(name.text(), name));
-        }
-    }
-
-    private static String name(String name, YamlNode part) {
-        if (!name.matches(NAME)) {
-            throw part.bad(
-                    YamlProblem.BAD_VALUE, "'" + name + "' is no name: letters, digits, . _ and -");
-        }
-        return name;
-    }
-
-    private Compose finished(Map<String, Object> merged, List<String> files) {
-        var notices = new ArrayList<String>();
-        var compose = new Compose(JsonObject.of(merged), places, notices);
+    private Compose finished(Project project, Map<String, Object> merged) {
+        Findings findings = project.findings();
+        var content = JsonObject.of(Sections.checked(merged, findings));
+        var compose = new Compose(content, findings.places(), List.of());
         Map<String, JsonObject> services = compose.section("services");
         if (services.isEmpty()) {
             throw new BeltException.InvalidInput(
@@ -211,34 +126,46 @@ public final class ComposeReader {
                             String.join(", ", files) + ": no services are there")
                     .withDetail("write services: and below it the application's parts by name");
         }
-        List<String> left = withoutProfiles(services);
-        var content = JsonObject.of(merged);
+        services.entrySet()
+                .removeIf(each ->
+                        LayerReader.mayBeTemplate(each.getKey()) && !each.getValue().has("image"));
+        List<String> left = withoutProfiles(project.variables(), services);
         var kept = new LinkedHashMap<String, Object>();
         services.forEach((name, service) -> {
-            References.check(compose, name, service, variables.unset());
+            References.check(compose, name, service, findings.unset());
+            if (service.text("restart").equals("no")) {
+                findings.ignored().add("restart: no");
+                service.remove("restart");
+            }
             kept.put(name, service.remove("profiles").members());
         });
         content.put(kept, "services");
-        if (!ignored.isEmpty()) {
-            notices.add("a stack does without " + String.join(", ", ignored));
-        }
-        if (!left.isEmpty()) {
-            notices.add(
-                    "left out, since no profile of theirs is in COMPOSE_PROFILES: "
-                            + String.join(", ", left));
-        }
-        if (!variables.unset().isEmpty()) {
-            notices.add(
-                    "not set, and empty in the file: "
-                            + String.join(", ", new TreeSet<>(variables.unset())));
-        }
+        var notices = new ArrayList<String>();
+        say(notices, "a stack does without ", findings.ignored());
+        say(notices, "left out, since no profile of theirs is in COMPOSE_PROFILES: ", left);
+        say(notices, "not set, and empty in the file: ", findings.unset());
         open(services, notices);
-        return new Compose(content, places, notices);
+        say(notices, "docker stack deploy would read this differently: ", findings.unlikeStack());
+        return new Compose(content, findings.places(), notices);
+    }
+
+    private static void say(List<String> notices, String what, Collection<String> names) {
+        if (!names.isEmpty()) {
+            notices.add(what + String.join(", ", names));
+        }
     }
 
     /// Removes services whose profiles were not requested.
-    private List<String> withoutProfiles(Map<String, JsonObject> services) {
-        Set<String> asked = Set.of(variables.find("COMPOSE_PROFILES").orElse("").split(","));
+    private static List<String> withoutProfiles(
+            Variables variables, Map<String, JsonObject> services) {
+        Set<String> asked =
+                Set.copyOf(
+                        List.of(
+                                variables
+                                        .find("COMPOSE_PROFILES")
+                                        .orElse("")
+                                        .strip()
+                                        .split("\\s*,\\s*", -1)));
         var left = new ArrayList<String>();
         services.forEach((name, service) -> {
             List<String> profiles = service.texts("profiles");

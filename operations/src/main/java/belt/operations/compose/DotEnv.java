@@ -2,95 +2,112 @@ package belt.operations.compose;
 
 import belt.core.BeltException;
 import belt.core.yaml.YamlProblem;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/// Files such as `.env` beside a compose file: `NAME=value` a line, `export` allowed, quotes around a value taken away. In single
-/// quotes everything is text; else variables are filled in, and ` #` begins a comment.
+/// Files such as `.env`, as `docker compose` reads them: `NAME=value` or `NAME: value`, `export` allowed, quotes around a value
+/// taken away. A quoted value may have several lines. In single quotes everything is text; else variables are filled in. Behind a
+/// value without quotes ` #` begins a comment.
 final class DotEnv {
-    private DotEnv() {}
+    private static final Pattern NOTHING = Pattern.compile("(?:[\\s\\u00a0\\u0085]++|#[^\\n]*+)*+");
+    private static final Pattern NAME =
+            Pattern.compile(
+                    "(?:export\\s++)?([\\p{L}\\p{N}_.\\[\\]-]++)[ \\t\\r]*+(?:([=:])[ \\t\\r\\u00a0]*+|\\n|\\z)");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(0[0-3][0-7]{2}|[abfnrtv$\\\\])");
 
-    /// @param file what to call it in messages
-    /// @param outside the operator's environment, which wins over every file
-    /// @param known it and what was read from files before
-    /// @return all that is known with this file
-    static Map<String, String> addTo(
-            Map<String, String> outside, Map<String, String> known, String file, String text) {
-        var all = new LinkedHashMap<>(known);
-        int number = 0;
-        for (String line : text.lines().toList()) {
-            number++;
-            String rest = line.strip();
-            if (rest.isEmpty() || rest.startsWith("#")) {
-                continue;
-            }
-            rest = rest.startsWith("export ") ? rest.substring(7).strip() : rest;
-            int equals = rest.indexOf('=');
-            String name = equals < 0 ? rest : rest.substring(0, equals).strip();
-            if (!name.matches("[A-Za-z_][A-Za-z0-9_.-]*")) {
-                // the line may hold a secret, and is not repeated
-                throw new BeltException.InvalidInput(
-                        YamlProblem.BAD_VALUE, file + ":" + number + ": no NAME=value");
-            }
-            if (equals >= 0 && !outside.containsKey(name)) {
-                all.put(name, value(rest.substring(equals + 1).strip(), all, file, number));
-            }
-        }
-        return all;
+    private final Path file;
+    private final String text;
+    private final Map<String, String> read = new LinkedHashMap<>();
+    private final Variables variables;
+    private int at;
+
+    private DotEnv(Path file, Variables known) {
+        this.file = file;
+        this.text = Project.text(file);
+        this.variables = known.orElse(name -> Optional.ofNullable(read.get(name))).inFile();
     }
 
-    private static String value(String raw, Map<String, String> known, String file, int number) {
-        if (raw.startsWith("'")) {
-            return raw.substring(1, closing(raw, file, number));
+    /// @param known what wins over the file's own variables where its values name them; a name alone takes its value from there
+    /// @throws BeltException.InvalidInput with the line of a mistake, but never its text, which may hold a secret
+    static Map<String, String> read(Path file, Variables known) {
+        var reader = new DotEnv(file, known);
+        while (reader.next(NOTHING).isPresent() && reader.at < reader.text.length()) {
+            MatchResult name = reader.next(NAME).orElseThrow(() -> reader.wrong("no NAME=value"));
+            (name.group(2) == null ? known.find(name.group(1)) : Optional.of(reader.value()))
+                    .ifPresent(value -> reader.read.put(name.group(1), value));
         }
-        String text = raw;
-        if (raw.startsWith("\"")) {
-            text = unescaped(raw.substring(1, closing(raw, file, number)));
-        } else if (raw.startsWith("#")) {
-            text = "";
-        } else {
-            int comment = raw.indexOf(" #");
-            text = comment < 0 ? raw : raw.substring(0, comment).strip();
+        return reader.read;
+    }
+
+    private Optional<MatchResult> next(Pattern pattern) {
+        Matcher matcher = pattern.matcher(text).region(at, text.length());
+        if (!matcher.lookingAt()) {
+            return Optional.empty();
         }
+        at = matcher.end();
+        return Optional.of(matcher);
+    }
+
+    private String value() {
+        if (text.startsWith("'", at)) {
+            return quoted('\'');
+        }
+        if (text.startsWith("\"", at)) {
+            return fill(ESCAPE.matcher(quoted('"')).replaceAll(DotEnv::unescaped));
+        }
+        int end = text.indexOf('\n', at);
+        String line = text.substring(at, end < 0 ? text.length() : end);
+        at += line.length();
+        int comment = line.indexOf(" #");
+        return fill((comment < 0 ? line : line.substring(0, comment)).stripTrailing());
+    }
+
+    /// Only a backslash in front of the quote itself is taken away.
+    private String quoted(char quote) {
+        var value = new StringBuilder();
+        for (int i = at + 1; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c == quote) {
+                at = i + 1;
+                return value.toString();
+            }
+            if (c == '\\' && i + 1 < text.length()) {
+                c = text.charAt(++i);
+                value.append(c == quote ? "" : "\\");
+            }
+            value.append(c);
+        }
+        throw wrong("the quote is never closed");
+    }
+
+    private static String unescaped(MatchResult escape) {
+        String code = escape.group(1);
+        return Matcher.quoteReplacement(
+                switch (code.charAt(0)) {
+                    case '$' -> "$$";
+                    case '0' -> Character.toString(Integer.parseInt(code, 8));
+                    default ->
+                            Character.toString(
+                                    "\007\b\f\n\r\t\013\\".charAt("abfnrtv\\".indexOf(code)));
+                });
+    }
+
+    private String fill(String value) {
         try {
-            return new Variables(known).fill(text);
+            return variables.fill(value);
         } catch (IllegalArgumentException e) {
-            throw new BeltException.InvalidInput(
-                    YamlProblem.BAD_VALUE, file + ":" + number + ": " + e.getMessage(), e);
+            throw wrong(String.valueOf(e.getMessage()));
         }
     }
 
-    private static int closing(String raw, String file, int number) {
-        char quote = raw.charAt(0);
-        for (int at = 1; at < raw.length(); at++) {
-            if (raw.charAt(at) == '\\' && quote == '"') {
-                at++;
-            } else if (raw.charAt(at) == quote) {
-                return at;
-            }
-        }
-        throw new BeltException.InvalidInput(
-                YamlProblem.BAD_VALUE, file + ":" + number + ": the quote is never closed");
-    }
-
-    private static String unescaped(String text) {
-        var plain = new StringBuilder();
-        for (int at = 0; at < text.length(); at++) {
-            char c = text.charAt(at);
-            if (c == '\\' && at + 1 < text.length()) {
-                char next = text.charAt(++at);
-                plain.append(
-                        switch (next) {
-                            case 'n' -> "\n";
-                            case 'r' -> "\r";
-                            case 't' -> "\t";
-                            case '$' -> "$$";
-                            default -> Character.toString(next);
-                        });
-            } else {
-                plain.append(c);
-            }
-        }
-        return plain.toString();
+    private BeltException wrong(String what) {
+        long line = 1 + text.chars().limit(at).filter(c -> c == '\n').count();
+        return new BeltException.InvalidInput(
+                YamlProblem.BAD_VALUE, file + ":" + line + ": " + what);
     }
 }

@@ -14,7 +14,7 @@ final class MountShape {
 
     /// Options that only other programs or systems support.
     private static final Set<String> WITHOUT_MEANING =
-            Set.of("rw", "z", "Z", "U", "cached", "delegated", "consistent", "copy");
+            Set.of("z", "Z", "U", "cached", "delegated", "consistent", "copy");
 
     private static final Shape LONG =
             Shape.keys(
@@ -37,6 +37,8 @@ final class MountShape {
                                             "create_host_path",
                                             Shape.IGNORED,
                                             "selinux",
+                                            Shape.IGNORED,
+                                            "recursive",
                                             Shape.IGNORED)),
                             "volume",
                             Shape.keys(
@@ -106,7 +108,7 @@ final class MountShape {
         return mount;
     }
 
-    private static String absolute(String target) {
+    static String absolute(String target) {
         if (!target.startsWith("/")) {
             throw new IllegalArgumentException(
                     "where '" + target + "' is no place in the container: it begins with /");
@@ -121,6 +123,8 @@ final class MountShape {
     private static void add(String option, Map<String, Object> mount) {
         if (option.equals("ro")) {
             mount.put("read_only", true);
+        } else if (option.equals("rw")) {
+            mount.remove("read_only");
         } else if (option.equals("nocopy")) {
             mount.put("volume", Map.of("nocopy", true));
         } else if (PROPAGATION.contains(option)) {

@@ -11,18 +11,31 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Expands a document: follows merge keys (`<<`) and fills variables into values. Every part keeps its place in the
 /// file.
 final class Preparation {
-    private final Variables variables;
+    private static final String RESET = "!reset";
+    private static final Set<String> CLEARING = Set.of(RESET, "!override");
+
+    /// `docker compose` reads them as switches, and writes those in small letters.
+    private static final Set<String> SWITCHES = Set.of("True", "TRUE", "False", "FALSE");
+
+    /// It reads these as points in time, and writes them in Go's way, which is imitated for dates alone.
+    private static final Pattern TIME =
+            Pattern.compile("\\d{4}-\\d\\d?-\\d\\d?([Tt ]\\d\\d?:\\d\\d?:\\d.*)?");
+
+    private final Project project;
 
     /// What an anchor names is prepared once, however many aliases there are.
     private final IdentityHashMap<YamlNode, YamlNode> done = new IdentityHashMap<>();
 
-    Preparation(Variables variables) {
-        this.variables = variables;
+    Preparation(Project project) {
+        this.project = project;
     }
 
     /// The document without its extensions (`x-…`), whose content counts where it is referenced.
@@ -31,11 +44,47 @@ final class Preparation {
             return root;
         }
         List<Pair> kept =
-                mapping.pairs().stream()
-                        .filter(pair -> !pair.name().startsWith("x-"))
-                        .map(this::pair)
-                        .toList();
-        return new Mapping(mapping.place(), mapping.key(), kept);
+                mapping.pairs().stream().filter(pair -> !pair.name().startsWith("x-")).toList();
+        return of(new Mapping(mapping.place(), mapping.key(), kept));
+    }
+
+    /// The keys of a prepared document that are tagged `!reset` or `!override`, and so cancel what files before it say.
+    static List<List<String>> cleared(YamlNode node) {
+        var paths = new ArrayList<List<String>>();
+        if (node instanceof Mapping mapping) {
+            for (Pair pair : mapping.pairs()) {
+                List<List<String>> below =
+                        CLEARING.contains(pair.tag()) ? List.of(List.of()) : cleared(pair.value());
+                below.forEach(path ->
+                        paths.add(Stream.concat(Stream.of(pair.name()), path.stream()).toList()));
+            }
+        }
+        return paths;
+    }
+
+    /// A prepared document without what is tagged `!reset`.
+    static YamlNode withoutReset(YamlNode node) {
+        return switch (node) {
+            case Mapping mapping ->
+                    new Mapping(
+                            mapping.place(),
+                            mapping.key(),
+                            mapping.pairs().stream()
+                                    .filter(pair -> !pair.tag().equals(RESET))
+                                    .map(pair -> new Pair(pair.key(), withoutReset(pair.value())))
+                                    .toList());
+            case Sequence list ->
+                    new Sequence(
+                            list.place(),
+                            list.key(),
+                            list.items().stream()
+                                    .filter(item ->
+                                            !(item instanceof Scalar scalar
+                                                    && scalar.tag().equals(RESET)))
+                                    .map(Preparation::withoutReset)
+                                    .toList());
+            case Scalar scalar -> scalar;
+        };
     }
 
     private YamlNode of(YamlNode node) {
@@ -59,7 +108,7 @@ final class Preparation {
     }
 
     private Pair pair(Pair pair) {
-        return new Pair(pair.key(), of(pair.value()));
+        return new Pair(pair.key(), of(pair.value()), pair.tag());
     }
 
     /// The mapping's own keys, then those that it merges; of two the first.
@@ -95,11 +144,19 @@ final class Preparation {
 
     /// Errors do not repeat the text itself: it may hold a password.
     private Scalar scalar(Scalar scalar) {
+        if (project.tool() == Tool.COMPOSE && scalar.plain() && SWITCHES.contains(scalar.text())) {
+            return scalar.quoted(scalar.text().toLowerCase(Locale.ROOT));
+        }
+        if (project.tool() == Tool.COMPOSE
+                && scalar.plain()
+                && TIME.matcher(scalar.text()).matches()) {
+            return scalar.quoted(scalar.text() + " 00:00:00 +0000 UTC");
+        }
         if (scalar.text().indexOf('$') < 0) {
             return scalar;
         }
         try {
-            return scalar.quoted(variables.fill(scalar.text()));
+            return scalar.quoted(project.variables().fill(scalar.text()));
         } catch (BeltException.InvalidInput e) {
             throw scalar.bad(e.code(), String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {

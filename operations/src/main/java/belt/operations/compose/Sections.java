@@ -1,12 +1,13 @@
 package belt.operations.compose;
 
+import belt.core.BeltException;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
+import belt.operations.file.Compose;
 import java.net.InetAddress;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 
 /// What may stand in the sections beside the services: networks, volumes, secrets and configs. Of `external` the long form has
 /// `external: true` and the `name` by which the cluster knows it.
@@ -103,10 +104,13 @@ final class Sections {
     private static final List<String> SOURCES =
             List.of("file", "environment", "content", "external", "driver");
 
+    static final List<String> NAMES = List.of("networks", "volumes", "secrets", "configs");
+
     private Sections() {}
 
-    static Set<String> names() {
-        return SHAPES.keySet();
+    /// The keys of which an entry needs one.
+    private static List<String> needed(String section) {
+        return section.equals("secrets") || section.equals("configs") ? SOURCES : List.of();
     }
 
     private static String subnet(String text) {
@@ -126,48 +130,83 @@ final class Sections {
     /// Reads an entry of a section.
     ///
     /// @param part null values are an entry without keys
-    static Map<String, Object> read(String section, String name, YamlNode part) {
-        Shape shape = SHAPES.get(section);
-        var entry = new LinkedHashMap<String, Object>();
-        if (shape != null && !part.isNull()) {
-            ((Map<?, ?>) shape.read(part)).forEach((key, value) -> entry.put(key + "", value));
+    static Map<String, Object> read(Project project, String section, YamlNode part) {
+        Map<String, Object> entry =
+                Layer.copy(
+                        part.isNull()
+                                ? null
+                                : Objects.requireNonNull(SHAPES.get(section)).read(part));
+        if (entry.remove("enable_ipv4") != null) {
+            project.findings().ignored().add("enable_ipv4");
         }
-        external(name, part, entry);
-        if (section.equals("secrets") || section.equals("configs")) {
-            List<String> from = SOURCES.stream().filter(entry::containsKey).toList();
-            if (from.size() != 1) {
-                throw part.bad(
-                        from.isEmpty() ? YamlProblem.MISSING_KEY : YamlProblem.BAD_VALUE,
-                        from.isEmpty()
-                                ? name + " has no content: write file: PATH or external: true"
-                                : name + " has " + String.join(" and ", from) + ": one is enough");
-            }
+        if (entry.containsKey("file")) {
+            entry.put(
+                    "file",
+                    part.require(part.entries(List.of()), "file")
+                            .read(project::resolve)
+                            .toString());
         }
         return entry;
     }
 
-    private static void external(String name, YamlNode part, Map<String, Object> entry) {
+    /// Merged files, whose entries must be complete by now.
+    static Map<String, Object> checked(Map<String, Object> content, Findings findings) {
+        Map<String, Object> checked = Layer.copy(content);
+        for (String section : NAMES) {
+            checked.computeIfPresent(
+                    section,
+                    (_, all) -> {
+                        Map<String, Object> entries = Layer.copy(all);
+                        entries.entrySet()
+                                .removeIf(each ->
+                                        LayerReader.mayBeTemplate(each.getKey())
+                                                && !needed(section).isEmpty()
+                                                && SOURCES.stream()
+                                                        .noneMatch(
+                                                                Layer.copy(each.getValue())
+                                                                        ::containsKey));
+                        entries.replaceAll((name, entry) ->
+                                checked(section, name, Layer.copy(entry), findings));
+                        return entries;
+                    });
+        }
+        return checked;
+    }
+
+    private static Map<String, Object> checked(
+            String section, String name, Map<String, Object> entry, Findings findings) {
+        String subject = findings.places().get(Compose.path(section, name)) + ": " + name;
+        external(name, subject, entry);
+        for (String key : List.copyOf(entry.keySet())) {
+            if (entry.containsKey("external") && !key.equals("external") && !key.equals("name")) {
+                findings.ignored().add(key + " of the external " + name);
+                entry.remove(key);
+            }
+        }
+        List<String> from = needed(section).stream().filter(entry::containsKey).toList();
+        if (!needed(section).isEmpty() && from.size() != 1) {
+            throw new BeltException.InvalidInput(
+                    from.isEmpty() ? YamlProblem.MISSING_KEY : YamlProblem.BAD_VALUE,
+                    from.isEmpty()
+                            ? subject + " has no content: write file: PATH or external: true"
+                            : subject + " has " + String.join(" and ", from) + ": one is enough");
+        }
+        return entry;
+    }
+
+    private static void external(String name, String subject, Map<String, Object> entry) {
         Object external = entry.remove("external");
         if (external == null || external.equals(false)) {
             return;
         }
         if (external instanceof Map<?, ?> map && map.get("name") instanceof String other) {
-            if (entry.containsKey("name")) {
-                throw part.bad(
-                        YamlProblem.BAD_VALUE, name + " has two names: name and external.name");
+            if (!other.equals(entry.getOrDefault("name", other))) {
+                throw new BeltException.InvalidInput(
+                        YamlProblem.BAD_VALUE, subject + " has two names: name and external.name");
             }
             entry.put("name", other);
         }
         entry.put("external", true);
         entry.putIfAbsent("name", name);
-        List<String> more =
-                entry.keySet().stream()
-                        .filter(key -> !key.equals("external") && !key.equals("name"))
-                        .toList();
-        if (!more.isEmpty()) {
-            throw part.bad(
-                    YamlProblem.BAD_VALUE,
-                    name + " is external, so it has no " + String.join(", ", more) + " here");
-        }
     }
 }

@@ -203,6 +203,9 @@ final class ServiceKeys {
                     entry("networks", ServiceKeys::networks),
                     entry("dns", Shape.TEXTS),
                     entry("dns_search", Shape.TEXTS),
+                    entry("dns_opt", Shape.TEXTS),
+                    entry("tmpfs", Shape.list(MemoryMounts::read)),
+                    entry("shm_size", Shape.SIZE),
                     entry("extra_hosts", ServiceKeys::hosts),
                     entry(
                             "logging",
@@ -234,10 +237,10 @@ final class ServiceKeys {
     private static final List<String> IGNORED =
             List.of(
                     """
-                    annotations attach blkio_config build cgroup cgroup_parent cgroupns_mode container_name depends_on develop
-                    device_cgroup_rules devices domainname expose external_links gpus group_add ipc label_file links mac_address
-                    network_mode no_new_privileges oom_kill_disable pid platform post_start pre_stop privileged pull_policy
-                    runtime security_opt shm_size storage_opt tmpfs userns_mode uts
+                    annotations attach blkio_config build cgroup cgroup_parent cgroupns_mode container_name cpu_rt_period cpu_rt_runtime
+                    depends_on develop device_cgroup_rules devices domainname expose external_links gpus group_add ipc label_file links
+                    mac_address mem_swappiness models network_mode no_new_privileges oom_kill_disable pid platform post_start pre_start
+                    pre_stop privileged pull_policy pull_refresh_after runtime security_opt storage_opt use_api_socket userns_mode uts
                     """
                             .strip()
                             .split("\\s+"));
@@ -245,7 +248,7 @@ final class ServiceKeys {
     /// Keys that change the service and are not supported, and what to write in their place.
     private static final Map<String, String> REFUSED =
             Map.ofEntries(
-                    entry("extends", "give a second file with -c, or merge an anchor with <<"),
+                    entry("provider", "a cluster runs containers: name an image"),
                     entry("volumes_from", "name the volume in both services, and below volumes"),
                     entry("volume_driver", "name the driver at the volume, below volumes"),
                     entry("cpu_count", "write deploy: {resources: {limits: {cpus: …}}}"),
@@ -262,6 +265,7 @@ final class ServiceKeys {
 
     private static Map<String, Shape> all() {
         var all = new HashMap<>(USED);
+        all.put("extends", _ -> Map.of()); // read by LayerReader
         IGNORED.forEach(key -> all.put(key, Shape.IGNORED));
         REFUSED.forEach((key, advice) -> all.put(key, part -> refuse(part, key, advice)));
         return all;

@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +32,9 @@ interface Shape {
     Shape FLAG =
             part ->
                     part.read(text ->
-                            switch (text) {
-                                case "true", "True", "TRUE", "yes", "Yes", "on", "y" -> true;
-                                case "false", "False", "FALSE", "no", "No", "off", "n" -> false;
+                            switch (text.toLowerCase(Locale.ROOT)) {
+                                case "true", "yes", "on", "y" -> true;
+                                case "false", "no", "off", "n" -> false;
                                 default ->
                                         throw new IllegalArgumentException(
                                                 "neither true nor false");
@@ -95,7 +96,8 @@ interface Shape {
     Shape RIGHTS =
             part ->
                     part.read(text -> {
-                        boolean octal = !part.isPlain() || text.startsWith("0");
+                        boolean octal =
+                                !part.isPlain() && text.matches("[0-7]+") || text.startsWith("0");
                         long rights = octal ? octal(text) : whole(text);
                         if (rights < 0 || rights > 07777) {
                             throw new IllegalArgumentException("not a file's rights, as in 0440");
@@ -106,9 +108,8 @@ interface Shape {
     /// A list of texts; a single one counts as a list.
     Shape TEXTS = part -> part.elements().stream().map(ScalarText::of).toList();
 
-    /// A list, or a text that is split as a shell does.
-    Shape WORDS =
-            part -> part.isList() ? TEXTS.read(part) : part.read(text -> CommandWords.split(text));
+    /// A list, or a text that is yet to be split.
+    Shape WORDS = part -> part.isList() ? TEXTS.read(part) : part.read(CommandWords::of);
 
     /// Names and texts, or a list of `NAME=text`; a name alone has an empty text.
     Shape LABELS =
@@ -199,7 +200,7 @@ interface Shape {
         }
     }
 
-    private static long octal(String text) {
+    static long octal(String text) {
         try {
             return Long.parseLong(text.replaceFirst("^0[oO]", ""), 8);
         } catch (NumberFormatException e) {

@@ -3,9 +3,8 @@ package belt.operations.compose;
 import belt.client.JsonObject;
 import belt.core.yaml.YamlNode;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 
 /// Reads a service that is written with compose's keys outside of a compose file. Nothing is ignored there, and no variable is
 /// filled in.
@@ -23,12 +22,25 @@ public final class SingleService {
     /// @return its long form
     /// @throws BeltException.InvalidInput if a value is wrong, or would have no effect
     public static JsonObject read(String name, YamlNode part, Path folder) {
-        var reader = new ServiceReader(folder, new Variables(Map.of()), new HashMap<>());
-        JsonObject service = JsonObject.of(reader.read(name, part));
-        if (!reader.ignored().isEmpty()) {
+
+        var findings = Findings.none();
+        var project =
+                new Project(
+                        Tool.STACK,
+                        folder,
+                        new Variables(Tool.STACK, findings, _ -> Optional.empty()),
+                        findings);
+        var meaning = new ServiceMeaning(project);
+        JsonObject service =
+                JsonObject.of(
+                        meaning.finished(meaning.of(new ServiceReader(project).read(name, part))));
+        if (service.text("restart").equals("no")) {
+            findings.ignored().add("restart: no");
+        }
+        if (!findings.ignored().isEmpty()) {
             throw part.bad(
                     ComposeProblem.UNSUPPORTED,
-                    "a service does without " + String.join(", ", reader.ignored()));
+                    "a service does without " + String.join(", ", findings.ignored()));
         }
         return service;
     }

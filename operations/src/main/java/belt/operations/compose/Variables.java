@@ -1,31 +1,67 @@
 package belt.operations.compose;
 
 import belt.core.BeltException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /// Fills variables into texts of a compose file: `$NAME`, `${NAME}`, `${NAME:-default}`, `${NAME-default}`,
 /// `${NAME:?message}`, `${NAME?message}`, `${NAME:+other}`, `${NAME+other}`. With a colon an empty value counts as
-/// none. `$$` is a dollar sign. The default may contain variables itself.
+/// none. `$$`, and a `$` without a name, is a dollar sign. The default may contain variables itself.
 final class Variables {
     private static final String FORM = "write ${NAME}, or $$ for a dollar sign";
 
-    private final Map<String, String> values;
-    private final Set<String> unset = new TreeSet<>();
+    private static final int MAX_DEPTH = 100;
 
-    Variables(Map<String, String> values) {
-        this.values = Map.copyOf(values);
+    /// What follows a name and is misread by `docker stack deploy`, which fills no variable into a default, and looks for `:-` and `-`
+    /// anywhere.
+    private static final Pattern AMBIGUOUS = Pattern.compile("(?s).*\\$.*|[-?].*:-.*|:?\\?.*-.*");
+
+    private final Tool tool;
+    private final Findings findings;
+    private final Function<String, Optional<String>> values;
+
+    Variables(Tool tool, Findings findings, Function<String, Optional<String>> values) {
+        this.tool = tool;
+        this.findings = findings;
+        this.values = values;
     }
 
     Optional<String> find(String name) {
-        return Optional.ofNullable(values.get(name));
+        return values.apply(name);
     }
 
-    /// Variables without a value for which the text names no default.
-    Set<String> unset() {
-        return Set.copyOf(unset);
+    /// These, and behind them others, which may change.
+    Variables orElse(Function<String, Optional<String>> others) {
+        return new Variables(tool, findings, name -> find(name).or(() -> others.apply(name)));
+    }
+
+    /// These, and behind them those of files such as `.env`, the last of which wins.
+    Variables withFiles(List<Path> files) {
+        var read = new HashMap<String, String>();
+        for (Path file : files) {
+            read.putAll(DotEnv.read(file, orElse(name -> Optional.ofNullable(read.get(name)))));
+        }
+        return orElse(name -> {
+            if (read.containsKey(name)) {
+                findings.unlikeStack().add("variables from " + files.getLast().getFileName());
+            }
+            return Optional.ofNullable(read.get(name));
+        });
+    }
+
+    /// The same for the values of a file such as `.env`, which only `docker compose` reads.
+    Variables inFile() {
+        return new Variables(
+                Tool.COMPOSE,
+                new Findings(Map.of(), Set.of(), findings.unset(), new HashSet<>()),
+                values);
     }
 
     /// @throws BeltException.InvalidInput if a variable is missing that must be there
@@ -49,10 +85,7 @@ final class Variables {
                 at = end + 1;
             } else {
                 int end = nameEnd(text, dollar + 1);
-                if (end == dollar + 1) {
-                    throw new IllegalArgumentException("a $ has no name behind it: " + FORM);
-                }
-                filled.append(plain(text.substring(dollar + 1, end)));
+                filled.append(end == dollar + 1 ? "$" : plain(text.substring(dollar + 1, end)));
                 at = end;
             }
             dollar = text.indexOf('$', at);
@@ -61,9 +94,9 @@ final class Variables {
     }
 
     private String plain(String name) {
-        String value = values.get(name);
+        String value = find(name).orElse(null);
         if (value == null) {
-            unset.add(name);
+            findings.unset().add(name);
             return "";
         }
         return value;
@@ -81,7 +114,10 @@ final class Variables {
         boolean colon = inside.charAt(end) == ':';
         int sign = colon ? end + 1 : end;
         String word = sign < inside.length() ? inside.substring(sign + 1) : "";
-        String value = values.get(name);
+        String value = find(name).orElse(null);
+        if (AMBIGUOUS.matcher(inside.substring(end)).matches()) {
+            findings.unlikeStack().add("${" + name + "…}");
+        }
         boolean there = value != null && !(colon && value.isEmpty());
         return switch (sign < inside.length() ? inside.charAt(sign) : ' ') {
             case '-' -> there ? String.valueOf(value) : fill(word);
@@ -103,16 +139,25 @@ final class Variables {
         };
     }
 
-    /// Where the brace that was opened in front of this place closes; braces of nested variables are skipped.
-    private static int closing(String text, int from) {
+    /// Where the brace that was opened in front of this place closes. Braces of nested variables are skipped. `docker compose` skips
+    /// other pairs too, counts `{{` as one, and takes the last brace if they do not add up.
+    private int closing(String text, int from) {
+        boolean compose = tool == Tool.COMPOSE;
         int depth = 1;
         for (int at = from; at < text.length(); at++) {
             if (text.charAt(at) == '}' && --depth == 0) {
                 return at;
             }
-            if (text.startsWith("${", at)) {
-                depth++;
+            if (text.startsWith(compose ? "{" : "${", at)) {
+                at++;
+                if (++depth > MAX_DEPTH) {
+                    throw new IllegalArgumentException(
+                            "variables are nested deeper than " + MAX_DEPTH + " levels");
+                }
             }
+        }
+        if (compose && text.lastIndexOf('}') >= from) {
+            return text.lastIndexOf('}');
         }
         throw new IllegalArgumentException("a ${ is never closed");
     }

@@ -101,6 +101,10 @@ public final class Convergence {
         private final Stability stable = new Stability();
         private final StallDetector stalls = new StallDetector();
         private String name;
+
+        /// Whether its update was paused at every look, the first one too.
+        private boolean pausedBefore = true;
+
         private Count last = new Count(0, -1, "", Instant.MAX);
 
         /// @param begun tasks that had run for the monitor time by then are stable
@@ -113,14 +117,19 @@ public final class Convergence {
         boolean isOver(ClusterClient client, Progress progress) {
             ServiceSummary now = client.requireService(service);
             name = now.name();
-            checkUpdate(client, now);
             List<TaskSummary> tasks =
                     client.tasks(
                             Map.of("service", List.of(now.id()), "_up-to-date", List.of("true")));
             if (JobRun.isJob(now)) {
+                checkUpdate(client, now);
                 return isDone(client, now, JobRun.of(now, tasks), progress);
             }
             last = count(client, now, tasks);
+            // an update that had paused before is no failure once all tasks run as the spec says
+            pausedBefore &= now.updateState().equals("paused");
+            if (!pausedBefore || !last.complete()) {
+                checkUpdate(client, now);
+            }
             boolean complete = last.complete() && !updating(now);
             if (complete && !last.since().plus(monitor(now)).isAfter(begun)) {
                 return true;

@@ -47,6 +47,7 @@ record ContainerForm(ServiceForm form) {
         duration(service, "stop_grace_period", spec, "StopGracePeriod");
         copyWords(service, "dns", spec, "DNSConfig", "Nameservers");
         copyWords(service, "dns_search", spec, "DNSConfig", "Search");
+        copyWords(service, "dns_opt", spec, "DNSConfig", "Options");
         if (service.has("sysctls")) {
             spec.put(service.textMap("sysctls"), "Sysctls");
         }
@@ -172,6 +173,14 @@ record ContainerForm(ServiceForm form) {
                     long size = ByteSize.parse(given.text("tmpfs", "size")).bytes();
                     mount.put(size, "TmpfsOptions", "SizeBytes");
                 }
+                copy(given.object("tmpfs"), "mode", mount, "TmpfsOptions", "Mode");
+                put(
+                        mount,
+                        given.texts("tmpfs", "options").stream()
+                                .map(option -> List.of(option.split("=", 2)))
+                                .toList(),
+                        "TmpfsOptions",
+                        "Options");
             }
             default -> copy(given.object("image"), "subpath", mount, "ImageOptions", "Subpath");
         }

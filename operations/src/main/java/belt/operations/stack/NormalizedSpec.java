@@ -42,6 +42,7 @@ final class NormalizedSpec {
         mode(plain);
         networks(plain);
         ports(plain);
+        mounts(plain);
         files(plain, "Secrets", "SecretID");
         files(plain, "Configs", "ConfigID");
         labels(plain);
@@ -97,7 +98,27 @@ final class NormalizedSpec {
     private static void files(JsonObject spec, String member, String id) {
         List<JsonObject> files = spec.objects(ServiceField.container(member));
         files.forEach(file -> file.remove(id));
-        spec.put(files, ServiceField.container(member));
+        spec.put(
+                files.stream()
+                        .sorted(Comparator.comparing(file -> file.text("File", "Name")))
+                        .toList(),
+                ServiceField.container(member));
+    }
+
+    /// Clients differ in the order of mounts, which the engine sorts anyway, and in the slashes of a path.
+    private static void mounts(JsonObject spec) {
+        List<JsonObject> mounts = spec.objects(ServiceField.container("Mounts"));
+        mounts.stream()
+                .filter(mount -> mount.has("Source"))
+                .forEach(mount ->
+                        mount.put(
+                                mount.text("Source").replaceAll("/+(?=/)|(?<=[^/])/+$", ""),
+                                "Source"));
+        spec.put(
+                mounts.stream()
+                        .sorted(Comparator.comparing(mount -> mount.text("Target")))
+                        .toList(),
+                ServiceField.container("Mounts"));
     }
 
     /// Labels that `belt up` keeps there are no part of a service.

@@ -66,9 +66,7 @@ class ComposeReaderTest {
         refuses(
                 "services:\n  a:\n    image: x:${VERSION:?say which}",
                 "a.yaml:3:12: the variable VERSION is not set: say which");
-        refuses(
-                "services:\n  a:\n    environment: {PASSWORD: 'a$'}",
-                "a.yaml:3:29: a $ has no name behind it: write ${NAME}, or $$ for a dollar sign");
+        assertThat(service("hostname: 'a$ $(b)$'")).isEqualTo("{\"hostname\":\"a$ $(b)$\"}");
         assertThat(read("services: {a: {image: x, user: $NO}}").notices())
                 .containsExactly("not set, and empty in the file: NO");
     }
@@ -248,10 +246,12 @@ class ComposeReaderTest {
         refuses(
                 "services:\n  a: {image: x, stop_grace_period: 5 sec}",
                 "a.yaml:2:36: '5 sec' is not a duration");
-        refuses("services:\n  a: {extends: {service: b}}", "a.yaml:2:16: a stack has no extends");
         refuses(
-                "services: {a: {image: x}}\nsecrets: {pw: {file: a, external: true}}",
-                "a.yaml:2:15: pw is external, so it has no file here");
+                "services:\n  a: {extends: {service: b}}",
+                "a.yaml:2:16: a.yaml has no service b to extend");
+        refuses(
+                "services: {a: {image: x}}\nsecrets: {pw: {file: a, content: b}}",
+                "a.yaml:2:15: pw has file and content: one is enough");
         refuses(
                 "services: {a: {image: x}}\nconfigs:\n  c: {}",
                 "a.yaml:3:6: c has no content: write file: PATH or external: true");

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /// A manager of an empty cluster on loopback that records the objects which the docker client creates.
-final class DockerRecorder implements AutoCloseable {
+public final class DockerRecorder implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, JsonObject> made = new TreeMap<>();
 
@@ -24,7 +24,7 @@ final class DockerRecorder implements AutoCloseable {
         this.server = server;
     }
 
-    static DockerRecorder start() throws IOException {
+    public static DockerRecorder start() throws IOException {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         var recorder = new DockerRecorder(HttpServer.create(address, 0));
         recorder.server.createContext("/", recorder::answer);
@@ -35,7 +35,7 @@ final class DockerRecorder implements AutoCloseable {
     /// Runs a docker client against it.
     ///
     /// @return what it printed
-    String run(List<String> words, Map<String, String> env)
+    public String run(List<String> words, Map<String, String> env)
             throws IOException, InterruptedException {
         var builder = new ProcessBuilder(words).redirectErrorStream(true);
         builder.environment().clear();
@@ -50,7 +50,7 @@ final class DockerRecorder implements AutoCloseable {
     }
 
     /// The body of each request that creates something, by `networks st_default`.
-    synchronized Map<String, JsonObject> made() {
+    public synchronized Map<String, JsonObject> made() {
         return new TreeMap<>(made);
     }
 

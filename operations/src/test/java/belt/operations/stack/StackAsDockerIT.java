@@ -2,7 +2,6 @@ package belt.operations.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.client.JsonObject;
 import belt.operations.compose.ComposeReader;
 import belt.operations.compose.SilentEnvironment;
 import belt.operations.invocation.Environment;
@@ -16,9 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,50 +94,13 @@ class StackAsDockerIT {
         words.add("st");
         try (DockerRecorder cluster = DockerRecorder.start()) {
             assertThat(cluster.run(words, env())).doesNotStartWith("failed");
-            Map<String, String> theirs = new TreeMap<>();
-            cluster.made().forEach((name, body) -> theirs.put(name, text(body)));
-            assertThat(ours(files)).isEqualTo(theirs);
+            assertThat(ours(files)).isEqualTo(Requests.values(cluster.made()));
         }
     }
 
     private Map<String, String> ours(List<String> names) {
         Environment io = SilentEnvironment.of(FOLDER, env(), "");
-        StackSpec wanted = StackSpec.of("st", ComposeReader.read(names, FOLDER, io), io);
-        var all = new TreeMap<String, String>();
-        wanted.networks().forEach((name, body) -> all.put("networks " + name, text(body)));
-        wanted.files()
-                .forEach((kind, files) ->
-                        files.forEach(
-                                (name, spec) -> all.put(kind.word() + "s " + name, text(spec))));
-        wanted.services().forEach((name, spec) -> all.put("services " + name, text(spec)));
-        return all;
-    }
-
-    /// Members in order, without those that say nothing or that only the cluster's answer brings.
-    private static String text(JsonObject object) {
-        return String.valueOf(said("", object.members())).replace(", ", ",\n");
-    }
-
-    private static @Nullable Object said(String name, @Nullable Object value) {
-        if (value instanceof Map<?, ?> map) {
-            var kept = new TreeMap<String, Object>();
-            map.forEach((key, each) -> {
-                Object said = said(String.valueOf(key), each);
-                if (said != null) {
-                    kept.put(String.valueOf(key), said);
-                }
-            });
-            boolean operators = Set.of("Labels", "Options").contains(name);
-            return kept.isEmpty() && !operators && !name.matches("Global(Job)?") ? null : kept;
-        }
-        if (value instanceof List<?> list) {
-            var kept = new ArrayList<@Nullable Object>();
-            list.forEach(each -> kept.add(said("", each)));
-            return kept.isEmpty() ? null : kept;
-        }
-        boolean answered = Set.of("SecretID", "ConfigID", "CheckDuplicate").contains(name);
-        boolean nothing =
-                value == null || value.equals(false) || value.equals(0L) || value.equals("");
-        return answered || nothing ? null : String.valueOf(value);
+        return Requests.values(
+                Requests.of(StackSpec.of("st", ComposeReader.read(names, FOLDER, io), io)));
     }
 }

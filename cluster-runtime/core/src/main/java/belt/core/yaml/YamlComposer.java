@@ -1,24 +1,31 @@
 package belt.core.yaml;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.LoadSettingsBuilder;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
 
 /// Reads YAML text within limits: text that is nested too deeply, or grows too large through its aliases, is rejected
 /// where it begins.
@@ -74,28 +81,55 @@ public final class YamlComposer {
     /// The root of a document.
     ///
     /// @param label the name of the text in messages
-    /// @throws Broken if it is no YAML, empty, or beyond a limit
+    /// @throws Broken if it is no YAML, empty, beyond a limit, or more than one document
     public static YamlNode compose(String label, String text) throws Broken {
+        List<YamlNode> all = composeAll(label, text);
+        if (all.size() > 1) {
+            throw new Broken("a second document begins here", all.get(1).place(), "", null);
+        }
+        return all.getFirst();
+    }
+
+    /// The roots of all documents, of which there is at least one. Empty ones beside others are left out.
+    static List<YamlNode> composeAll(String label, String written) throws Broken {
         LoadSettings settings =
-                LoadSettings.builder()
+                settings(written)
                         .setLabel(label)
                         .setAllowDuplicateKeys(true)
                         .setMaxAliasesForCollections(Integer.MAX_VALUE)
                         .build();
+        String text = Tabs.asBlanks(written, settings);
         try {
-            checkDepth(label, settings, text);
-            Optional<Node> root = new Compose(settings).composeString(text);
-            if (root.isEmpty()) {
+            var tree = new Tree(label, survey(label, settings, text), new IdentityHashMap<>());
+            var roots = new ArrayList<YamlNode>();
+            var counted = new IdentityHashMap<Node, Long>();
+            long values = 0;
+            for (Node root : new Compose(settings).composeAllFromString(text)) {
+                values += count(label, root, counted);
+                checkCount(label, root, values);
+                roots.add(tree.of(root));
+            }
+            if (roots.isEmpty()) {
                 throw Broken.at(label, Optional.empty(), "the file is empty", null);
             }
-            count(label, root.get(), new IdentityHashMap<>());
-            return node(label, root.get(), new IdentityHashMap<>());
+            List<YamlNode> filled = roots.stream().filter(root -> !root.isNull()).toList();
+            return filled.isEmpty() ? List.of(roots.getFirst()) : filled;
         } catch (MarkedYamlEngineException e) {
             checkBlanks(label, text);
             String problem = e.getProblem() == null ? "not YAML" : e.getProblem();
             throw Broken.at(label, e.getProblemMark(), problem, e);
         } catch (YamlEngineException e) {
             throw Broken.at(label, Optional.empty(), String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static void checkCount(String label, Node node, long values) throws Broken {
+        if (values > MAX_VALUES) {
+            throw Broken.at(
+                    label,
+                    node.getStartMark(),
+                    "more than " + MAX_VALUES + " values, aliases followed",
+                    null);
         }
     }
 
@@ -117,13 +151,21 @@ public final class YamlComposer {
     }
 
     /// Composing is recursive, so the depth is checked first.
-    private static void checkDepth(String label, LoadSettings settings, String text) throws Broken {
+    ///
+    /// @return where scalars stand that `!!str` declares to be texts, which nodes do not tell
+    private static Set<Place> survey(String label, LoadSettings settings, String text)
+            throws Broken {
+        var texts = new HashSet<Place>();
         int depth = 0;
         for (Event event : new Parse(settings).parseString(text)) {
             switch (event.getEventId()) {
                 case SequenceStart, MappingStart -> depth++;
                 case SequenceEnd, MappingEnd -> depth--;
                 default -> {}
+            }
+            if (event instanceof ScalarEvent scalar
+                    && scalar.getTag().equals(Optional.of(Tag.STR.getValue()))) {
+                texts.add(placeOf(label, event.getStartMark()));
             }
             if (depth > MAX_DEPTH) {
                 throw Broken.at(
@@ -133,6 +175,7 @@ public final class YamlComposer {
                         null);
             }
         }
+        return texts;
     }
 
     /// The number of values below a node, with aliases followed.
@@ -149,13 +192,7 @@ public final class YamlComposer {
         long sum = 1;
         for (Node each : below(node)) {
             sum += count(label, each, known);
-            if (sum > MAX_VALUES) {
-                throw Broken.at(
-                        label,
-                        node.getStartMark(),
-                        "more than " + MAX_VALUES + " values, aliases followed",
-                        null);
-            }
+            checkCount(label, node, sum);
         }
         known.put(node, sum);
         return sum;
@@ -172,45 +209,50 @@ public final class YamlComposer {
         };
     }
 
+    /// Converts the library's nodes.
+    ///
+    /// @param texts where plain scalars count as quoted
     /// @param known already converted nodes, which an alias may refer to
-    private static YamlNode node(String label, Node node, Map<Node, YamlNode> known) {
-        YamlNode before = known.get(node);
-        if (before != null) {
-            return before;
+    private record Tree(String label, Set<Place> texts, Map<Node, YamlNode> known) {
+        YamlNode of(Node node) {
+            YamlNode before = known.get(node);
+            if (before != null) {
+                return before;
+            }
+            Place place = placeOf(label, node.getStartMark());
+            YamlNode made =
+                    switch (node) {
+                        case ScalarNode scalar ->
+                                new YamlNode.Scalar(
+                                        place,
+                                        "",
+                                        scalar.getValue(),
+                                        scalar.isPlain() && !texts.contains(place),
+                                        scalar.getTag().getValue());
+                        case SequenceNode list ->
+                                new YamlNode.Sequence(
+                                        place, "", list.getValue().stream().map(this::of).toList());
+                        case MappingNode mapping ->
+                                new YamlNode.Mapping(
+                                        place,
+                                        "",
+                                        mapping.getValue().stream().map(this::pair).toList());
+                        default ->
+                                throw new IllegalStateException("a node of " + node.getNodeType());
+                    };
+            known.put(node, made);
+            return made;
         }
-        Place place = placeOf(label, node.getStartMark());
-        YamlNode made =
-                switch (node) {
-                    case ScalarNode scalar ->
-                            new YamlNode.Scalar(
-                                    place,
-                                    "",
-                                    scalar.getValue(),
-                                    scalar.isPlain(),
-                                    scalar.getTag().getValue());
-                    case SequenceNode list ->
-                            new YamlNode.Sequence(
-                                    place,
-                                    "",
-                                    list.getValue().stream()
-                                            .map(each -> node(label, each, known))
-                                            .toList());
-                    case MappingNode mapping ->
-                            new YamlNode.Mapping(
-                                    place,
-                                    "",
-                                    mapping.getValue().stream()
-                                            .map(pair ->
-                                                    new YamlNode.Pair(
-                                                            node(label, pair.getKeyNode(), known),
-                                                            node(
-                                                                    label,
-                                                                    pair.getValueNode(),
-                                                                    known)))
-                                            .toList());
-                    default -> throw new IllegalStateException("a node of " + node.getNodeType());
-                };
-        known.put(node, made);
-        return made;
+
+        private YamlNode.Pair pair(NodeTuple pair) {
+            String tag = pair.getValueNode().getTag().getValue();
+            return new YamlNode.Pair(
+                    of(pair.getKeyNode()), of(pair.getValueNode()), tag.startsWith("!") ? tag : "");
+        }
+    }
+
+    /// The library fails where its buffer ends between the halves of a character, so the whole text goes into one.
+    static LoadSettingsBuilder settings(String text) {
+        return LoadSettings.builder().setBufferSize(text.length() + 1);
     }
 }

@@ -82,7 +82,13 @@ public sealed interface YamlNode {
     }
 
     /// A key with its value.
-    record Pair(YamlNode key, YamlNode value) {
+    ///
+    /// @param tag one of the application's own in front of the value, `!reset`; else empty
+    record Pair(YamlNode key, YamlNode value, String tag) {
+        public Pair(YamlNode key, YamlNode value) {
+            this(key, value, "");
+        }
+
         /// The key's text; empty if it is not a text.
         public String name() {
             return key instanceof Scalar scalar ? scalar.text() : "";
@@ -102,11 +108,24 @@ public sealed interface YamlNode {
         try {
             return YamlComposer.compose(file, text);
         } catch (YamlComposer.Broken e) {
-            var problem =
-                    new BeltException.InvalidInput(
-                            YamlProblem.BROKEN_YAML, e.place() + ": " + e.getMessage(), e);
-            throw e.snippet().isEmpty() ? problem : problem.withDetail(e.snippet());
+            throw invalid(e);
         }
+    }
+
+    /// As {@link #read}, for a text of one or more documents.
+    static List<YamlNode> readAll(String file, String text) {
+        try {
+            return YamlComposer.composeAll(file, text);
+        } catch (YamlComposer.Broken e) {
+            throw invalid(e);
+        }
+    }
+
+    private static BeltException invalid(YamlComposer.Broken e) {
+        var problem =
+                new BeltException.InvalidInput(
+                        YamlProblem.BROKEN_YAML, e.place() + ": " + e.getMessage(), e);
+        return e.snippet().isEmpty() ? problem : problem.withDetail(e.snippet());
     }
 
     /// The entries of a mapping, in the file's order.

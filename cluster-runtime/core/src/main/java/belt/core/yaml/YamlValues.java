@@ -3,7 +3,6 @@ package belt.core.yaml;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -39,7 +38,7 @@ public final class YamlValues {
     /// @return null for an empty text
     public static @Nullable Object read(String text) throws Malformed {
         try {
-            return new Load(LoadSettings.builder().build()).loadFromString(text);
+            return new Load(YamlComposer.settings(text).build()).loadFromString(text);
         } catch (MarkedYamlEngineException e) {
             Optional<Mark> mark = e.getProblemMark();
             throw new Malformed(

@@ -3,6 +3,7 @@ package belt.core.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class YamlComposerTest {
@@ -40,5 +41,15 @@ class YamlComposerTest {
         refuses(bomb.toString(), "more than 1000000 values, aliases followed", 6);
         refuses("a: &a [*a]", "an alias stands within what it names", 1);
         refuses("", "the file is empty", 1);
+    }
+
+    @Test
+    void aCharacterOfTwoHalvesMayStandAnywhere() throws Exception {
+        for (int before = 1015; before < 1030; before++) {
+            String value = "x".repeat(before) + "😀";
+            assertThat(YamlComposer.compose("f", "a: " + value).entries(List.of()).values())
+                    .map(YamlNode::text)
+                    .containsExactly(value);
+        }
     }
 }
