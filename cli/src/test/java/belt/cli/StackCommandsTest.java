@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ClusterClient;
 import belt.client.NetworkSummary;
+import belt.client.ServiceField;
 import belt.client.ServiceSummary;
+import belt.daemon.testkit.Await;
+import belt.daemon.testkit.FakeTasks;
+import belt.operations.state.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,5 +103,69 @@ class StackCommandsTest {
         List<String> first = history();
         run.belt(0, "stack", "deploy", "-d", "-c", "shop.yaml", "shop");
         assertThat(history()).contains("create shop_word").isEqualTo(first);
+    }
+
+    @Test
+    void theSameWordsInAnotherOrderAreAChange() throws IOException {
+        for (String words : List.of("[cp, a, b]", "[cp, b, a]", "[cp, b, a, a]")) {
+            Files.writeString(
+                    folder.resolve("shop.yaml"),
+                    "services: {api: {image: hello, command: " + words + "}}\n");
+            run.belt(0, "stack", "deploy", "-d", "-c", "shop.yaml", "shop");
+            assertThat(api.requireService("shop_api").spec().texts(ServiceField.container("Args")))
+                    .hasToString(words);
+        }
+    }
+
+    @Test
+    void aDeploymentThatHasReachedTheFileEndsWell() throws IOException {
+        String file =
+                "services: {api: {image: hello, user: %s, deploy: {update_config: {monitor: 300ms}, restart_policy: {delay: 10ms}}}}\n";
+        Files.writeString(folder.resolve("shop.yaml"), file.formatted("one"));
+        run.belt(0, "stack", "deploy", "-c", "shop.yaml", "shop");
+        FakeTasks.Rule failing =
+                world.served().nodes().tasks().fail(FakeTasks.Step.START, _ -> true, "not now");
+        Files.writeString(folder.resolve("shop.yaml"), file.formatted("two"));
+        run.belt(1, "stack", "deploy", "-c", "shop.yaml", "shop");
+        assertThat(run.err).contains("is paused");
+        run.belt(1, "stack", "deploy", "-c", "shop.yaml", "shop");
+
+        failing.lift();
+        world.served().nodes().awaitRunning("shop_api", 1);
+        assertThat(api.requireService("shop_api").updateState()).isEqualTo("paused");
+        run.belt(0, "stack", "deploy", "-c", "shop.yaml", "shop");
+    }
+
+    @Test
+    void whyNamesAProgramThatEndsByItself() throws IOException {
+        Files.writeString(
+                folder.resolve("shop.yaml"),
+                "services: {api: {image: hello, deploy: {restart_policy: {delay: 1h}}}}\n");
+        run.belt(0, "stack", "deploy", "-d", "-c", "shop.yaml", "shop");
+        world.served().nodes().awaitRunning("shop_api", 1);
+        var task = world.served().nodes().tasks().running().getFirst();
+        task.print("going into the background");
+        task.exit(0);
+        Await.until("it has ended", () -> api.requireService("shop_api").running() == 0);
+        run.belt(0, "why", "shop_api");
+        assertThat(run.out)
+                .contains("1 task ended with exit code 0")
+                .endsWith("its last log line: going into the background\n");
+        run.belt(5, "why", "api");
+        assertThat(run.err).contains("STACK_NAME: shop_api");
+    }
+
+    @Test
+    void upAndDownDoNotOverlookTheStateBesideTheirFile(@TempDir Path elsewhere) throws IOException {
+        Files.writeString(
+                elsewhere.resolve("belt.yaml"),
+                "cluster: far\nmachines: [{name: m1, role: manager}]\n");
+        new Workspace(elsewhere.resolve(".belt")).create("far", "local", Map.of());
+        for (String verb : List.of("up", "down")) {
+            run.belt(5, verb, "--plan", elsewhere.toString());
+            assertThat(run.err).contains("the cluster far is kept in " + elsewhere);
+        }
+        run.belt(2, "up", "shop.yaml");
+        assertThat(run.err).contains("this looks like a compose file");
     }
 }

@@ -78,7 +78,7 @@ final class EngineReplies {
                 state.path("Status").asText(),
                 state.path("Pid").asLong(),
                 state.path("ExitCode").asInt(),
-                state.path("Error").asText(),
+                error(state),
                 state.path("Health").path("Status").asText(),
                 lastCheck(state.path("Health").path("Log")),
                 json.path("Config").path("Tty").asBoolean(),
@@ -148,5 +148,10 @@ final class EngineReplies {
         } catch (DateTimeParseException e) {
             return null;
         }
+    }
+
+    private static String error(JsonNode state) {
+        String error = state.path("Error").asText();
+        return error.isEmpty() && state.path("OOMKilled").asBoolean() ? "out of memory" : error;
     }
 }

@@ -1,16 +1,28 @@
 package belt.operations.api;
 
 import belt.client.JsonObject;
+import belt.client.ServiceField;
+import belt.core.ShellWords;
 import belt.core.json.Json;
 import belt.operations.state.SecretWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// What an update would change in the spec of a service or a node, in the API's names: `- Availability: active`,
 /// `+ Availability: drain`.
 public final class SpecDiff {
+    /// Lists in which order and repetition count.
+    private static final List<String[]> ORDERED =
+            List.of(
+                    ServiceField.container("Command"),
+                    ServiceField.container("Args"),
+                    ServiceField.container("Healthcheck", "Test"),
+                    ServiceField.container("DNSConfig", "Nameservers"),
+                    ServiceField.container("DNSConfig", "Search"));
+
     private SpecDiff() {}
 
     /// The removed and the added lines; each element of a list has its own. Empty if nothing changes.
@@ -24,6 +36,15 @@ public final class SpecDiff {
         now.stream()
                 .filter(line -> !old.contains(line))
                 .forEach(line -> lines.add("  + " + shown(line)));
+        for (String[] path : ORDERED) {
+            List<String> was = before.texts(path);
+            List<String> is = after.texts(path);
+            if (!was.equals(is)
+                    && Set.copyOf(was).equals(Set.copyOf(is))) { // no line above tells of it
+                lines.add("  - " + shown(String.join(".", path) + ": " + ShellWords.join(was)));
+                lines.add("  + " + shown(String.join(".", path) + ": " + ShellWords.join(is)));
+            }
+        }
         return lines;
     }
 

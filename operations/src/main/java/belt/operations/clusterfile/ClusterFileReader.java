@@ -3,6 +3,7 @@ package belt.operations.clusterfile;
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.NodePattern;
+import belt.core.ShellWords;
 import belt.core.TextFile;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
@@ -73,6 +74,15 @@ public final class ClusterFileReader {
     /// @param maxNames how many names a pattern may make
     public static ClusterFile parse(String label, String text, int maxNames) {
         YamlNode root = YamlNode.read(label, text);
+        if (root instanceof YamlNode.Mapping keys
+                && keys.get("services") != null
+                && keys.get("cluster") == null
+                && keys.get("machines") == null) {
+            throw root.bad(YamlProblem.MISSING_KEY, "the key cluster is missing")
+                    .withDetail(
+                            "this looks like a compose file: name it with compose: in a belt.yaml, or deploy it to the cluster in use")
+                    .withRemedy("belt stack deploy -c " + ShellWords.quote(label) + " NAME");
+        }
         Map<String, YamlNode> top = root.entries(TOP);
         String name = root.require(top, "cluster").read(ClusterFileReader::name);
         String provider =

@@ -37,7 +37,11 @@ public final class EventText {
         var changes = new ArrayList<String>();
         for (String name : new TreeMap<>(attributes).keySet()) {
             String what = name.replaceFirst("\\.(old|new)$", "");
-            boolean alone = name.endsWith(OLD) && !attributes.containsKey(what + NEW);
+            // the state of the last update is dropped when the next one begins
+            boolean alone =
+                    name.endsWith(OLD)
+                            && !what.equals("updatestate")
+                            && !attributes.containsKey(what + NEW);
             if (name.endsWith(NEW) || alone) {
                 String before = attributes.getOrDefault(what + OLD, "");
                 String after = attributes.getOrDefault(what + NEW, "none");

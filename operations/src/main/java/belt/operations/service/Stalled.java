@@ -33,7 +33,7 @@ public final class Stalled {
         if (!detail.isEmpty()) {
             problem.withDetail(String.join("\n", detail));
         }
-        return problem.withRemedy("belt service ps " + service);
+        return problem.withRemedy("belt why " + service);
     }
 
     /// The error of its latest failed task, and its node: `No such image: web:2 (1 attempt on node3)`.

@@ -5,7 +5,7 @@ import belt.core.ProblemCode;
 /// Reasons why a stack does not match its files.
 public enum StackProblem implements ProblemCode {
     NOT_THERE("stack.not-there", "Make what the message names, or take external: true out"),
-    CONTENT("stack.content-changed", "Give it another name in the file, as in name: web.conf-2"),
+    CONTENT("stack.content-changed", "Give it another name in the file"),
     NOTHING("stack.no-such-stack", "Run belt stack ls to see the stacks"),
     LOGIN("stack.no-registry-login", "Log in with docker login, or leave --with-registry-auth out");
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 /// @param folder the `.belt` folder, which need not exist yet
 /// @param access whether anything in it may be changed
 public record Workspace(Path folder, Access access) {
-    private static final String FOLDER = ".belt";
+    public static final String FOLDER = ".belt";
 
     /// What `belt create` uses where nothing is set up.
     public static final String DEFAULT_CLUSTER = "default";
@@ -107,7 +107,7 @@ public record Workspace(Path folder, Access access) {
                 new BeltException.NotFound(StateProblem.NO_ACTIVE, "there is no active cluster");
         throw all.isEmpty()
                 ? problem.withDetail("there is no cluster at all in " + folder)
-                        .withRemedy("belt cluster new --driver local demo")
+                        .withRemedy("belt up quickstart")
                 : problem.withDetail("clusters: " + String.join(", ", all))
                         .withRemedy("belt use " + all.getFirst());
     }

@@ -9,6 +9,7 @@ import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.Words;
+import belt.operations.invocation.Risks;
 import belt.operations.state.StateProblem;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -133,13 +135,20 @@ public final class Explainer {
     }
 
     private BeltException unknown(String name) {
+        List<String> ofStack =
+                services.stream()
+                        .map(ServiceSummary::name)
+                        .filter(each -> each.endsWith("_" + name) || each.startsWith(name + "_"))
+                        .toList();
         String hint =
-                Nearest.hint(
-                        name,
-                        Stream.concat(
-                                        services.stream().map(ServiceSummary::name),
-                                        nodes.stream().map(NodeSummary::hostname))
-                                .toList());
+                !ofStack.isEmpty()
+                        ? "a stack's services are called STACK_NAME: " + Risks.named(ofStack)
+                        : Nearest.hint(
+                                name,
+                                Stream.concat(
+                                                services.stream().map(ServiceSummary::name),
+                                                nodes.stream().map(NodeSummary::hostname))
+                                        .toList());
         BeltException problem =
                 new BeltException.NotFound(
                         StateProblem.NO_MATCH, "there is no service, task or node '" + name + "'");
@@ -188,7 +197,23 @@ public final class Explainer {
                 nowhere || tasks.stream().anyMatch(Reasons::isUnplaced)
                         ? client.placement(service)
                         : List.of();
-        var reasons = new ArrayList<>(Reasons.ofTasks(tasks, task -> name(task) + on(task)));
+        // what failed before has nothing to do with a task that finds no node
+        List<TaskSummary> telling =
+                verdicts.isEmpty() || kind.equals("task")
+                        ? tasks
+                        : tasks.stream().filter(task -> !Reasons.hasFailed(task)).toList();
+        var reasons = new ArrayList<>(Reasons.ofTasks(telling, task -> name(task) + on(task)));
+        List<TaskSummary> ended =
+                service.mode().endsWith("job") || !verdicts.isEmpty() || service.missing() == 0
+                        ? List.of()
+                        : tasks.stream()
+                                .filter(task -> task.state().word().equals("complete"))
+                                .toList();
+        if (!ended.isEmpty()) {
+            reasons.add(
+                    Words.count(ended.size(), "task")
+                            + " ended with exit code 0: a service's program must stay in the foreground, or else be a job");
+        }
         if (service.document().text("UpdateStatus", "State").endsWith("paused")) {
             reasons.add(service.document().text("UpdateStatus", "Message"));
         }
@@ -197,10 +222,13 @@ public final class Explainer {
             reasons.add("its restart policy allows no further attempt");
         }
         reasons.addAll(Reasons.ofPlacement(verdicts));
-        Reasons.findLastFailed(tasks)
+        Stream.concat(Reasons.findLastFailed(telling).stream(), ended.stream())
+                .max(Comparator.comparing(task -> task.state().since()))
                 .flatMap(this::findLastLogLine)
                 .ifPresent(line -> reasons.add("its last log line: " + line));
-        boolean logged = tasks.stream().anyMatch(task -> task.state().word().equals("failed"));
+        boolean logged =
+                !ended.isEmpty()
+                        || telling.stream().anyMatch(task -> task.state().word().equals("failed"));
         return new Explanation(
                 kind,
                 name,
@@ -212,7 +240,7 @@ public final class Explainer {
 
     /// Empty too if its node is down or the logs cannot be read: the explanation stands without them.
     private Optional<String> findLastLogLine(TaskSummary task) {
-        if (!task.state().word().equals("failed")
+        if (!Set.of("failed", "complete").contains(task.state().word())
                 || nodes.stream()
                         .noneMatch(node -> node.id().equals(task.nodeId()) && node.ready())) {
             return Optional.empty();

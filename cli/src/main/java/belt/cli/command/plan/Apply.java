@@ -31,7 +31,7 @@ final class Apply implements Command {
     public Spec spec() {
         return Spec.of(Spec.Group.AUTOMATE, "apply", "Carry out a saved plan, if it still holds")
                 .arguments("FILE")
-                .example("belt apply big.plan", "as belt plan --save big.plan showed it")
+                .example("belt apply big.plan", "as belt plan --save big.plan COMMAND showed it")
                 .note(
                         "Asks nothing, except for named risks. Exit code 6 if the command would do something else now: then nothing"
                                 + " is done.")

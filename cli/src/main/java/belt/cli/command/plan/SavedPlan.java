@@ -3,10 +3,12 @@ package belt.cli.command.plan;
 import belt.client.JsonObject;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
+import belt.core.FileFailure;
 import belt.core.ShellWords;
 import belt.core.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -48,7 +50,10 @@ record SavedPlan(String cluster, List<String> words, List<String> lines, String 
         } catch (IOException e) {
             throw new BeltException.InvalidInput(
                             PlanProblem.UNREADABLE,
-                            file + " is no saved plan: " + e.getMessage(),
+                            file
+                                    + (e instanceof FileSystemException
+                                            ? " cannot be read: " + FileFailure.reason(e)
+                                            : " is no saved plan: " + e.getMessage()),
                             e)
                     .withRemedy("belt plan --save " + file + " COMMAND");
         }

@@ -135,7 +135,8 @@ final class Exec implements Command {
                         .collect(Collectors.toSet());
         return (machines.contains(call.argument(0)) || SELECTOR.matcher(call.argument(0)).matches())
                 && (machines.contains(call.argument(1))
-                        || FURTHER_SELECTOR.matcher(call.argument(1)).matches());
+                        || FURTHER_SELECTOR.matcher(call.argument(1)).matches()
+                        || isMistyped(call.argument(1), machines));
     }
 
     private static Call withOneSelector(Call call) {
@@ -294,5 +295,10 @@ final class Exec implements Command {
                                                 + node.hostname()
                                                 + ", which is no machine on record")
                                 .withRemedy("belt ls"));
+    }
+
+    /// A numbered name close to a machine's is no program: the selection then refuses it.
+    private static boolean isMistyped(String word, Set<String> machines) {
+        return word.matches("[\\w-]*\\d") && !Nearest.hint(word, machines).isEmpty();
     }
 }

@@ -7,6 +7,9 @@ import belt.core.BeltException;
 import belt.operations.clusterfile.ClusterFile;
 import belt.operations.clusterfile.ClusterFileReader;
 import belt.operations.file.FileProblem;
+import belt.operations.state.Access;
+import belt.operations.state.StateProblem;
+import belt.operations.state.Workspace;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +47,7 @@ final class FileArgument {
         Path file = word.equals(".") ? call.io().directory() : call.io().path(word);
         int maxNames = call.get(Globals.MAX_NAMES);
         if (Files.isDirectory(file)) {
-            return read(inFolder(file), maxNames);
+            return besideItsState(call, inFolder(file), maxNames);
         }
         if (!Files.exists(file) && word.matches("[a-z][a-z0-9-]*")) {
             Path examples = call.io().home().resolve("examples");
@@ -56,7 +59,27 @@ final class FileArgument {
                 }
             }
         }
-        return read(file, maxNames);
+        return besideItsState(call, file, maxNames);
+    }
+
+    /// `.belt` belongs to the working directory. From elsewhere `up` would make the cluster a second time, and `down` find none.
+    private static ClusterFile besideItsState(Call call, Path path, int maxNames) {
+        ClusterFile file = read(path, maxNames);
+        Path folder = path.toAbsolutePath().normalize().resolveSibling("");
+        var beside = new Workspace(folder.resolve(Workspace.FOLDER), Access.READ_ONLY);
+        if (beside.clusters().contains(file.name())
+                && !call.workspace().clusters().contains(file.name())) {
+            throw new BeltException.NotFound(
+                            StateProblem.NO_CLUSTER,
+                            "the cluster "
+                                    + file.name()
+                                    + " is kept in "
+                                    + beside.folder()
+                                    + ", and belt looks in "
+                                    + call.workspace().folder())
+                    .withDetail("change to " + folder + " and run the command there");
+        }
+        return file;
     }
 
     private static ClusterFile read(Path file, int maxNames) {

@@ -7,6 +7,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
+import belt.client.ServiceField;
 import belt.core.BeltException;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
@@ -74,6 +75,15 @@ final class Up implements Command {
         ClusterFile file = FileArgument.read(call);
         List<ProviderType> needs = FileProviders.of(call, file);
         ComposePart compose = ComposePart.of(call.invocation(), file, call.has(registryAuth));
+        for (ClusterFile.Service service : file.services()) {
+            if (service.wanted().json().texts(ServiceField.ENV.path()).stream()
+                    .anyMatch(each -> each.contains("${"))) {
+                call.out()
+                        .warn(
+                                service.where()
+                                        + ": ${…} stays as it is written; variables are filled in only in compose files");
+            }
+        }
         boolean fresh = !call.workspace().clusters().contains(file.name());
         if (fresh) {
             Feasibility.check(file, CurrentState.NOTHING); // before anything is made

@@ -176,6 +176,7 @@ final class Upgrade implements Command {
                             again,
                             call.spec().name(),
                             progress -> new UpgradeRun(clusterContext, progress, again).run(plan));
+                    remindOfDrained(call, Apis.of(clusterContext).manager().client().nodes());
                     call.out()
                             .next(
                                     spelling == Spelling.MANAGERS
@@ -240,5 +241,22 @@ final class Upgrade implements Command {
         }
         call.find(version).ifPresent(text -> words.add("--version " + text));
         return call.again(words.toArray(String[]::new));
+    }
+
+    /// An upgrade gives each node back the availability that it had, also to one that was drained by hand for it.
+    private static void remindOfDrained(Call call, List<NodeSummary> nodes) {
+        List<String> drained =
+                nodes.stream()
+                        .filter(node ->
+                                node.availability().equals("drain")
+                                        && call.arguments().contains(node.hostname()))
+                        .map(NodeSummary::hostname)
+                        .toList();
+        if (!drained.isEmpty()) {
+            call.out()
+                    .warn(
+                            "drained as before, and without tasks until belt node update --availability active "
+                                    + String.join(" ", drained));
+        }
     }
 }

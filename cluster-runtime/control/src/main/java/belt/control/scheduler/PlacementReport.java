@@ -21,12 +21,17 @@ import java.util.Locale;
 /// Which nodes may run another task of a service, and why the others may not: with the scheduler's own filters, and the
 /// values that they saw.
 public final class PlacementReport {
+    private static final String DROP = "drop ";
     private static final long MIB = 1 << 20;
 
     private static final Comparator<NodeFit> NEAREST =
             Comparator.comparingInt((NodeFit each) -> each.obstacles().size())
                     .thenComparingDouble(each ->
                             each.obstacles().stream().mapToDouble(Obstacle::shortfall).sum())
+                    // a constraint may keep a service with its data
+                    .thenComparing(each ->
+                            each.obstacles().stream()
+                                    .anyMatch(obstacle -> obstacle.change().startsWith(DROP)))
                     .thenComparing(NodeFit::hostname, NaturalOrder.INSTANCE);
 
     private PlacementReport() {}
@@ -142,7 +147,7 @@ public final class PlacementReport {
         return new Obstacle(
                 summary,
                 summary + ": it has " + (value.isEmpty() ? "no such value" : value),
-                "drop " + constraint.text(),
+                DROP + constraint.text(),
                 0);
     }
 }
