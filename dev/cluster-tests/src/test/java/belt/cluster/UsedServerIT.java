@@ -100,6 +100,15 @@ class UsedServerIT {
         isAsFound();
     }
 
+    @Test
+    void isGivenBackAlsoIfABareMachineOfItsClusterHasItsAddress() {
+        boot("systemd");
+        server("systemctl enable --now docker; " + OWN_CONTAINER + "; sh state >/tmp/found");
+        sh.ok("belt use lab; " + ADOPT);
+        sh.ok(REMOVE);
+        isAsFound();
+    }
+
     private void runTasks() throws InterruptedException {
         sh.ok(
                 """

@@ -23,6 +23,7 @@ import belt.provision.step.StepRunner;
 import belt.provision.system.NodePaths;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /// Removes belt from machines that continue to exist once belt forgets them: those of the provider `generic`. Their
 /// packages, images and other containers stay.
@@ -62,11 +63,24 @@ public record NodeCleanup(ClusterContext clusterContext, Progress progress) {
 
     /// One server may have two names: it stays a node under the other one.
     private boolean hasOtherName(Machine machine, Collection<Machine> going) {
-        return clusterContext.cluster().inventory().machines().stream()
-                .filter(other -> going.stream().noneMatch(each -> each.name().equals(other.name())))
-                .anyMatch(other ->
-                        other.addresses().equals(machine.addresses())
-                                && other.ssh().port() == machine.ssh().port());
+        Optional<Machine> twin =
+                clusterContext.cluster().inventory().machines().stream()
+                        .filter(other ->
+                                going.stream().noneMatch(each -> each.name().equals(other.name())))
+                        .filter(other -> Nodes.isNode(clusterContext.cluster(), other))
+                        .filter(other ->
+                                other.addresses().equals(machine.addresses())
+                                        && other.ssh().port() == machine.ssh().port())
+                        .findFirst();
+        twin.ifPresent(other ->
+                clusterContext
+                        .out()
+                        .warn(
+                                "beltd stays on "
+                                        + machine.name()
+                                        + ", which is also the node "
+                                        + other.name()));
+        return twin.isPresent();
     }
 
     private Machine clean(Machine machine, SshClient ssh) throws InterruptedException {
