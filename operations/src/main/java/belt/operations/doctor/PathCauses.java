@@ -268,8 +268,7 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
                         .anyMatch(each -> each.address().endsWith(":" + port));
     }
 
-    private static boolean explains(
-            DropRule rule, Predicate<Packet> probe, ExaminedNode node, Path path) {
+    private boolean explains(DropRule rule, Predicate<Packet> probe, ExaminedNode node, Path path) {
         boolean sends = path.from().equals(node);
         if (!path.touches(node)) {
             return false;
@@ -287,7 +286,18 @@ record PathCauses(List<ExaminedNode> nodes, Map<Way, Path> byWay) {
                             .name()
                             .matches(sends ? "INPUT|PREROUTING" : "OUTPUT|POSTROUTING");
         }
-        return rule.dropped(probe.and(each -> each.in().isEmpty() == (sends != each.answer())));
+        Predicate<Packet> ofThird =
+                packet ->
+                        nodes.stream()
+                                .anyMatch(other ->
+                                        !path.touches(other)
+                                                && other.facts().site().equals(node.facts().site())
+                                                && other.facts()
+                                                        .dataPath()
+                                                        .equals(packet.source()));
+        return rule.dropped(
+                probe.and(each -> each.in().isEmpty() == (sends != each.answer()))
+                        .and(ofThird.negate()));
     }
 
     /// Blames as few nodes as possible: first the one that most of the broken paths have in common, at best as their

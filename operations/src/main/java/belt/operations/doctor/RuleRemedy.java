@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +23,10 @@ record RuleRemedy(DropRule rule) {
                     List.of(2376, 2377, 2378, 7946),
                     "udp",
                     List.of(4789, 7946, 51_820, 51_821));
+
+    /// A rule that drops a share of the packets protects nothing, and would go on dropping all that the probes did not try.
+    private static final Pattern BY_CHANCE =
+            Pattern.compile("\\b(numgen|statistic|meta random)\\b");
 
     /// Packets to admit, in the words of each tool.
     private record Match(String nft, String iptables) {}
@@ -37,6 +42,9 @@ record RuleRemedy(DropRule rule) {
                 (chain.family().equals("ip6") ? "ip6tables" : "iptables")
                         + (chain.table().equals("filter") ? "" : " -t " + chain.table());
         boolean policy = rule.text().equals(DropRule.POLICY);
+        if (rule.handle() > 0 && BY_CHANCE.matcher(rule.text()).find()) {
+            return List.of("nft delete rule " + place + " handle " + rule.handle());
+        }
         return switch (rule.tool()) {
             case UFW ->
                     ports(false)

@@ -96,13 +96,27 @@ record SilentNodes(ClusterContext clusterContext) {
             if (state.contains("LISTEN")) {
                 return firewall(session, machine);
             }
-            return NodeCauses.fullDisks(
-                    machine.name(),
-                    AVAILABLE_KIB
-                            .matcher(state)
-                            .results()
-                            .map(each -> new Disk(FOLDER, Long.parseLong(each.group(1)) * 1024))
-                            .toList());
+            List<Finding> full =
+                    NodeCauses.fullDisks(
+                            machine.name(),
+                            AVAILABLE_KIB
+                                    .matcher(state)
+                                    .results()
+                                    .map(each ->
+                                            new Disk(FOLDER, Long.parseLong(each.group(1)) * 1024))
+                                    .toList());
+            return !full.isEmpty()
+                    ? full
+                    : List.of(
+                            new Finding(
+                                    Cause.NODE_SILENT,
+                                    List.of(machine.name()),
+                                    List.of(
+                                            machine.name()
+                                                    + " answers SSH, but beltd does not listen there; belt logs --unit beltd "
+                                                    + machine.name()
+                                                    + " says why"),
+                                    "belt repair NODE"));
         }
     }
 

@@ -134,6 +134,9 @@ record WayCauses(ExaminedNode node, List<ExaminedNode> nodes, boolean disturbed)
         Optional<Finding> finding =
                 byRule(Cause.PUBLISHED_PORT_CLOSED, probe, seen, !failing.isEmpty());
         if (finding.isEmpty() && !disturbed) {
+            finding = byClientsRule(failing, seen);
+        }
+        if (finding.isEmpty() && !disturbed) {
             finding = unexplained(port, clients, knock, seen);
             if (finding.isEmpty()) {
                 verdict.unknown()
@@ -146,6 +149,21 @@ record WayCauses(ExaminedNode node, List<ExaminedNode> nodes, boolean disturbed)
             verdict.findings().add(each);
             verdict.deadPorts().add(new DeadPort(node.name(), port, seen.getFirst(), each.cause()));
         });
+    }
+
+    /// A client may lose the answers itself.
+    private static Optional<Finding> byClientsRule(List<Client> failing, List<String> seen) {
+        Predicate<Packet> answer =
+                each ->
+                        each.purpose() == Purpose.PUBLISHED
+                                && each.answer()
+                                && each.out().isEmpty();
+        return failing.stream()
+                .filter(each -> !each.isInside())
+                .flatMap(each -> each.node().ways().rules().stream())
+                .filter(rule -> rule.dropped(answer))
+                .findFirst()
+                .map(rule -> rule.only(answer).blamed(Cause.PACKETS_LOST, seen));
     }
 
     private Optional<Finding> unexplained(
@@ -168,6 +186,11 @@ record WayCauses(ExaminedNode node, List<ExaminedNode> nodes, boolean disturbed)
                             List.of(node.name()),
                             List.of(seen.getFirst()),
                             explain));
+        }
+        // a firewall admits all of a client's connections or none
+        if (clients.stream().anyMatch(each -> each.loss().isCertain() && !each.loss().isTotal())) {
+            return Optional.of(
+                    new Finding(Cause.PACKETS_LOST, List.of(node.name()), seen, explain));
         }
         boolean peerFails = clients.stream().anyMatch(each -> !each.isInside() && each.fails());
         return peerFails

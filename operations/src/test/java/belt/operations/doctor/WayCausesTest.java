@@ -3,6 +3,7 @@ package belt.operations.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.WayReport.Attempt;
+import belt.net.probe.Purpose;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -194,5 +195,31 @@ class WayCausesTest {
     void aHostNameAsDataPathIsThatNodesFaultAlone() {
         answers.noFramesTo(3).noFramesFrom(3).node(3).dataPath = "server.example";
         only(Cause.ADDRESS_MISSING, "node3");
+    }
+
+    @Test
+    void aShareOfLostConnectionsIsNeverHealthy() {
+        published(120, 105, Knock.ACCEPTED);
+        only(Cause.PACKETS_LOST, "node3");
+        answers.node(2).drops =
+                trace(
+                        "inet own in",
+                        "iif \"eth0\" ip saddr 10.77.1.3 ip daddr 10.77.1.2 tcp sport 8080 tcp dport "
+                                + Purpose.PUBLISHED.port(1),
+                        "ip saddr 10.77.1.3 numgen random mod 100 < 30 drop");
+        assertThat(only(Cause.PACKETS_LOST, "node2").command())
+                .isEqualTo("belt ssh node2 sudo nft delete rule inet own in handle 7");
+    }
+
+    @Test
+    void aRuleAgainstAThirdNodeDoesNotExplainAPath() {
+        answers.frames(2, 3, 0).node(2).drops =
+                trace("inet own out", FRAME_OUT, "udp dport 4789 drop");
+        answers.node(3).drops =
+                trace(
+                        "inet own in",
+                        "iif \"eth0\" ip saddr 10.77.1.1 ip daddr 10.77.1.3 udp sport 50000 udp dport 4789",
+                        "ip saddr 10.77.1.1 drop");
+        only(Cause.DATA_PORT_CLOSED, "node2");
     }
 }
