@@ -21,17 +21,17 @@ import java.util.Locale;
 /// Which nodes may run another task of a service, and why the others may not: with the scheduler's own filters, and the
 /// values that they saw.
 public final class PlacementReport {
-    private static final String DROP = "drop ";
+    private static final String ACTIVATE = "set its availability to active";
     private static final long MIB = 1 << 20;
 
     private static final Comparator<NodeFit> NEAREST =
             Comparator.comparingInt((NodeFit each) -> each.obstacles().size())
                     .thenComparingDouble(each ->
                             each.obstacles().stream().mapToDouble(Obstacle::shortfall).sum())
-                    // a constraint may keep a service with its data
+                    // rather than drop a constraint, which may keep a service with its data
                     .thenComparing(each ->
                             each.obstacles().stream()
-                                    .anyMatch(obstacle -> obstacle.change().startsWith(DROP)))
+                                    .noneMatch(obstacle -> obstacle.change().equals(ACTIVATE)))
                     .thenComparing(NodeFit::hostname, NaturalOrder.INSTANCE);
 
     private PlacementReport() {}
@@ -112,7 +112,7 @@ public final class PlacementReport {
             return new Obstacle(state, "it is " + state + (why.isEmpty() ? "" : ": " + why), "", 0);
         }
         String state = node.spec().availability() == Availability.DRAIN ? "drained" : "paused";
-        return new Obstacle(state, "it is " + state, "set its availability to active", 0);
+        return new Obstacle(state, "it is " + state, ACTIVATE, 0);
     }
 
     private static List<Obstacle> missing(NodeTable table, int index, Need need) {
@@ -147,7 +147,7 @@ public final class PlacementReport {
         return new Obstacle(
                 summary,
                 summary + ": it has " + (value.isEmpty() ? "no such value" : value),
-                DROP + constraint.text(),
+                "drop " + constraint.text(),
                 0);
     }
 }
