@@ -145,13 +145,19 @@ public final class ServiceOps {
     }
 
     /// A service with a new spec, for which a new update starts. The same spec again, with other credentials or not,
-    /// resumes a paused update, and does not affect a running one.
+    /// resumes a paused update, and does not affect a running one: both keep the spec to roll back to. Else it becomes the previous
+    /// spec too, which clients compare with the current one to see whether anything changed.
     private static Service withSpec(Service before, ServiceSpec spec) {
         if (!before.spec().asksForTheSameAs(spec)) {
             return before.withSpec(spec).withUpdateStatus(null);
         }
         Service same = before.withRegistryAuth(spec.registryAuth());
-        return isUnderWay(before.updateStatus()) ? same : same.withUpdateStatus(null);
+        UpdateStatus status = before.updateStatus();
+        if (isUnderWay(status)) {
+            return same;
+        }
+        boolean paused = status != null && status.state() == UpdateStatus.State.PAUSED;
+        return (paused ? same : same.withSpec(same.spec())).withUpdateStatus(null);
     }
 
     private static boolean isUnderWay(@Nullable UpdateStatus status) {
