@@ -122,6 +122,24 @@ public record DaemonConfig(
                 builtIn);
     }
 
+    public DaemonConfig withClusterPort(int other) {
+        return new DaemonConfig(
+                advertiseAddress,
+                hostname,
+                stateDir,
+                runDir,
+                apiListen,
+                other,
+                raftPort,
+                tlsDir,
+                engineSocket,
+                dockerSocket,
+                labels,
+                logLevel,
+                location,
+                builtIn);
+    }
+
     public Timers timers() {
         return builtIn.timers();
     }

@@ -22,6 +22,7 @@ import org.snakeyaml.engine.v2.api.DumpSettings;
 public final class OwnAddresses {
     private static final String ADVERTISE = "advertise-addr";
     private static final String DATA_PATH = "data-path-addr";
+    private static final String PORT = "cluster-port";
     private static final int DEFAULT_PORT = ClusterPorts.CLUSTER;
 
     /// That of the largest jumbo frames; loopback claims more.
@@ -45,7 +46,12 @@ public final class OwnAddresses {
         }
     }
 
-    private record Choice(String advertise, String dataPath) {}
+    /// @param port where this node takes in others; 0 for that of the configuration
+    private record Choice(String advertise, String dataPath, int port) {
+        Choice(String advertise, String dataPath) {
+            this(advertise, dataPath, 0);
+        }
+    }
 
     private final DaemonConfig configured;
     private final Interfaces interfaces;
@@ -120,9 +126,10 @@ public final class OwnAddresses {
         return Math.min(interfaces.mtu(choice.dataPath()), MAX_MTU);
     }
 
-    /// The configuration, with the current advertised address.
+    /// The configuration, with the current advertised address and port.
     public DaemonConfig config() {
-        return configured.withAdvertiseAddress(choice.advertise());
+        Choice now = choice;
+        return configured.withAdvertiseAddress(now.advertise()).withClusterPort(portOf(now.port()));
     }
 
     /// The address to which other nodes send the traffic of the cluster's networks.
@@ -143,15 +150,18 @@ public final class OwnAddresses {
     /// @param dataPath an address or an interface
     /// @throws InvalidInput if this node cannot be reached at them
     public void choose(String listen, String advertise, String dataPath) {
-        checkPort("listen", listen, true);
-        checkPort("advertise", advertise, false);
+        int port = listenPort(listen);
+        checkPort(advertise, portOf(port));
         String chosen =
                 advertise.isEmpty()
                         ? configured.advertiseAddress()
                         : resolve("advertise", host(advertise));
         String besideIt = chosen.equals(usual.advertise()) ? usual.dataPath() : chosen;
         var wanted =
-                new Choice(chosen, dataPath.isEmpty() ? besideIt : resolve("data path", dataPath));
+                new Choice(
+                        chosen,
+                        dataPath.isEmpty() ? besideIt : resolve("data path", dataPath),
+                        port);
         requireOwn(wanted.dataPath());
         if (wanted.equals(usual)) {
             forget();
@@ -174,7 +184,7 @@ public final class OwnAddresses {
     /// @param advertise as {@link #choose} takes it
     /// @throws InvalidInput if it means another address than the current one
     public void requireCurrent(String advertise) {
-        checkPort("advertise", advertise, false);
+        checkPort(advertise, portOf(choice.port()));
         String current = choice.advertise();
         if (!advertise.isEmpty() && !resolve("advertise", host(advertise)).equals(current)) {
             throw unusable(
@@ -195,21 +205,37 @@ public final class OwnAddresses {
         }
     }
 
-    private void checkPort(String kind, String text, boolean lenient) {
-        String port = port(text);
-        if (port.isEmpty()
-                || port.equals(String.valueOf(configured.clusterPort()))
-                || (lenient && port.equals(String.valueOf(DEFAULT_PORT)))) {
-            return;
+    private int portOf(int chosen) {
+        return chosen == 0 ? configured.clusterPort() : chosen;
+    }
+
+    /// Clients send 2377 unless they are told otherwise, so that stands for the configured port.
+    private int listenPort(String listen) {
+        String text = port(listen);
+        int port = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
+        if (text.isEmpty() || port == DEFAULT_PORT || port == configured.clusterPort()) {
+            return 0;
         }
-        throw new InvalidInput(
-                        DaemonProblem.ADDRESS,
-                        kind
-                                + " address "
-                                + text
-                                + ": this node takes in others on port "
-                                + configured.clusterPort())
-                .withDetail("change cluster-port in /etc/belt/beltd.yaml to use another one");
+        if (port < 1 || port > 65_535 || port == configured.raftPort()) {
+            throw unusable(
+                    "listen",
+                    listen,
+                    "needs a port from 1 to 65535 other than Raft's, " + configured.raftPort());
+        }
+        return port;
+    }
+
+    private static void checkPort(String advertise, int listening) {
+        String port = port(advertise);
+        if (!port.isEmpty() && !port.equals(String.valueOf(listening))) {
+            throw new InvalidInput(
+                            DaemonProblem.ADDRESS,
+                            "advertise address "
+                                    + advertise
+                                    + ": this node takes in others on port "
+                                    + listening)
+                    .withDetail("give --listen-addr the same port");
+        }
     }
 
     private String resolve(String kind, String text) {
@@ -285,7 +311,9 @@ public final class OwnAddresses {
                                         ADVERTISE,
                                         wanted.advertise(),
                                         DATA_PATH,
-                                        wanted.dataPath()));
+                                        wanted.dataPath(),
+                                        PORT,
+                                        wanted.port()));
         try {
             Files.createDirectories(configured.stateDir());
             Files.writeString(file(), text);
@@ -304,7 +332,8 @@ public final class OwnAddresses {
             if (root instanceof Map<?, ?> map
                     && map.get(ADVERTISE) instanceof String advertise
                     && map.get(DATA_PATH) instanceof String dataPath) {
-                return new Choice(advertise, dataPath);
+                return new Choice(
+                        advertise, dataPath, map.get(PORT) instanceof Integer port ? port : 0);
             }
             throw new InvalidInput(DaemonProblem.CONFIG, file() + " names no addresses");
         } catch (IOException | YamlValues.Malformed e) {

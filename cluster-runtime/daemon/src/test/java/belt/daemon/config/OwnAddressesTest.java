@@ -183,4 +183,17 @@ class OwnAddressesTest {
         assertThatThrownBy(() -> addresses.requireCurrent("eth1"))
                 .hasMessageContaining("is not 10.0.0.5, by which this manager is known");
     }
+
+    @Test
+    void anotherPortToListenOnIsKeptUntilTheNodeLeaves() {
+        addresses().choose("0.0.0.0:12345", "10.0.0.5:12345", "");
+        assertThat(addresses().config().clusterPort()).isEqualTo(12_345);
+        addresses().requireCurrent("10.0.0.5:12345");
+        addresses().forget();
+        assertThat(addresses().config().clusterPort()).isEqualTo(2377);
+        for (String port : List.of("0", "2378", "70000", "http")) {
+            assertThatThrownBy(() -> addresses().choose("0.0.0.0:" + port, "", ""))
+                    .hasMessageContaining("needs a port");
+        }
+    }
 }
