@@ -5,6 +5,7 @@ import belt.core.BeltException;
 import belt.model.ContainerSpec;
 import belt.model.Mount;
 import belt.model.TemplateField;
+import belt.model.TemplateValues;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -124,22 +125,14 @@ public final class TaskTemplate {
 
     /// The value of an expression such as `.Task.Slot`; empty if it is unknown.
     public Optional<String> find(String expression) {
-        return TemplateField.findLabel(expression)
-                .map(label -> work.spec().labels().getOrDefault(label, ""))
-                .or(() -> TemplateField.find(expression).map(this::value));
-    }
-
-    private String value(TemplateField field) {
-        return switch (field) {
-            case SERVICE_ID -> work.task().serviceId().value();
-            case SERVICE_NAME -> work.spec().name();
-            case NODE_ID -> work.node().id().value();
-            case NODE_HOSTNAME -> work.node().hostname();
-            case NODE_ARCHITECTURE -> work.node().platform().architecture();
-            case NODE_OS -> work.node().platform().os();
-            case TASK_ID -> work.id().value();
-            case TASK_NAME -> work.name();
-            case TASK_SLOT -> work.slot();
-        };
+        return new TemplateValues(
+                        work.task().serviceId(),
+                        work.id(),
+                        work.task().slot(),
+                        work.spec(),
+                        work.node().id(),
+                        work.node().hostname(),
+                        work.node().platform())
+                .find(expression);
     }
 }

@@ -19,6 +19,8 @@ import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.model.TemplateField;
+import belt.model.TemplateValues;
 import belt.store.View;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 
 /// Computes what nodes receive about tasks, services and nodes on the cluster's networks. Without side effects.
 final class EndpointFacts {
@@ -55,7 +58,7 @@ final class EndpointFacts {
         if (node == null || !isOnNetworks(task)) {
             return List.of();
         }
-        List<String> names = names(task, view);
+        List<String> names = names(task, node, view);
         return task.attachments().stream()
                 .map(each ->
                         new Endpoint(
@@ -98,7 +101,7 @@ final class EndpointFacts {
     }
 
     /// The names that the engine gives a container: its name, the first letters of its id, and its host name.
-    private static List<String> names(Task task, View view) {
+    private static List<String> names(Task task, Node node, View view) {
         var names = new LinkedHashSet<String>();
         Optional<ServiceSpec> spec = view.spec(task.serviceId(), task.specVersion());
         spec.ifPresent(each -> names.add(task.slotName(each.name()) + "." + task.id()));
@@ -107,10 +110,27 @@ final class EndpointFacts {
         if (id.length() > SHORT_ID_LETTERS && !id.contains("-")) {
             names.add(id.substring(0, SHORT_ID_LETTERS));
         }
-        spec.map(each -> each.task().container().hostname())
-                .filter(each -> !each.isEmpty() && !each.contains("{{"))
+        spec.map(each -> hostname(task, node, each))
+                .filter(each -> !each.isEmpty())
                 .ifPresent(names::add);
         return List.copyOf(names);
+    }
+
+    /// As the task's agent fills it in.
+    private static String hostname(Task task, Node node, ServiceSpec spec) {
+        var values =
+                new TemplateValues(
+                        task.serviceId(),
+                        task.id(),
+                        task.slot(),
+                        spec,
+                        node.id(),
+                        node.description().hostname(),
+                        node.description().platform());
+        return TemplateField.ACTION
+                .matcher(spec.task().container().hostname())
+                .replaceAll(action ->
+                        Matcher.quoteReplacement(values.find(action.group(1)).orElse("")));
     }
 
     private static List<String> plain(NetworkAttachment attachment) {

@@ -529,4 +529,25 @@ class NetworkFeedTest {
 
         assertThat(gate.release(later)).containsExactly(before.id());
     }
+
+    @Test
+    void aHostNameWithATemplateIsKnownOnEveryNode() {
+        ServiceSpec plain = service("peer", 2, 8080);
+        create(
+                plain.withTask(
+                        plain.task()
+                                .withContainer(
+                                        plain.task()
+                                                .container()
+                                                .change()
+                                                .hostname("{{.Service.Name}}-{{.Task.Slot}}")
+                                                .build())));
+        cluster.settle();
+        turn();
+        assertThat(told.values())
+                .allSatisfy(node ->
+                        assertThat(node.table.endpoints("n-ingress"))
+                                .flatMap(Message.Endpoint::names)
+                                .contains("peer-1", "peer-2"));
+    }
 }
