@@ -54,13 +54,28 @@ public final class EngineNetworks {
     ///
     /// @return the id of each
     public Map<String, String> byLabel(String label) throws InterruptedException {
-        String filters =
-                EngineApi.json().valueToTree(Map.of("label", new String[] {label})).toString();
         var found = new HashMap<String, String>();
-        for (JsonNode each : api.get("/networks?filters=" + EngineApi.encode(filters))) {
+        for (JsonNode each : withLabel(label)) {
             found.put(each.path("Labels").path(label).asText(), each.path("Id").asText());
         }
         return found;
+    }
+
+    /// The address ranges of the networks with a label, by their names.
+    public Map<String, List<String>> rangesByLabel(String label) throws InterruptedException {
+        var found = new HashMap<String, List<String>>();
+        for (JsonNode each : withLabel(label)) {
+            found.put(
+                    each.path("Name").asText(),
+                    each.path("IPAM").path("Config").findValuesAsText("Subnet"));
+        }
+        return found;
+    }
+
+    private JsonNode withLabel(String label) throws InterruptedException {
+        String filters =
+                EngineApi.json().valueToTree(Map.of("label", new String[] {label})).toString();
+        return api.get("/networks?filters=" + EngineApi.encode(filters));
     }
 
     /// The id of the network with that name; empty if there is none.

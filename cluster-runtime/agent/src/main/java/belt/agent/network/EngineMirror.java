@@ -1,11 +1,13 @@
 package belt.agent.network;
 
+import belt.agent.problem.AgentProblem;
 import belt.core.BeltException;
 import belt.engine.EngineNetworks;
 import belt.engine.NewNetwork;
 import belt.engine.plugin.NetworkPlugin;
 import belt.model.Network;
 import belt.model.NetworkSpec;
+import belt.net.Cidr;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +67,7 @@ final class EngineMirror {
                 return present.get();
             }
         }
+        requireFreeRanges(network);
         String id;
         try {
             id = engine.create(wanted(network, name));
@@ -73,6 +76,28 @@ final class EngineMirror {
         }
         remember(network.id(), id);
         return id;
+    }
+
+    /// The leader gives the range of a removed network to the next one, while its last containers may still be stopping here.
+    ///
+    /// @throws BeltException.Unreachable so that the task tries again
+    private void requireFreeRanges(Network network) throws InterruptedException {
+        List<Cidr> wanted =
+                network.subnets().stream().map(each -> Cidr.parse(each.range())).toList();
+        engine.rangesByLabel(LABEL)
+                .forEach((name, ranges) -> {
+                    if (ranges.stream()
+                            .flatMap(each -> Cidr.find(each).stream())
+                            .anyMatch(taken -> wanted.stream().anyMatch(taken::overlaps))) {
+                        throw new BeltException.Unreachable(
+                                AgentProblem.NO_NETWORK,
+                                "network "
+                                        + network.spec().name()
+                                        + " waits until the containers of the removed network "
+                                        + name
+                                        + " have stopped");
+                    }
+                });
     }
 
     private static NewNetwork wanted(Network network, String name) {
@@ -94,7 +119,7 @@ final class EngineMirror {
         return new NewNetwork(
                 name,
                 NetworkPlugin.DRIVER,
-                tag,
+                spec.ingress() ? Map.of(LABEL, network.id(), LABEL + ".ingress", "true") : tag,
                 tag,
                 spec.internal(),
                 network.subnets().stream()

@@ -23,6 +23,7 @@ import belt.http.swarm.monitor.OverviewApi;
 import belt.http.swarm.network.Attachments;
 import belt.http.swarm.network.ClusterNetworks;
 import belt.http.swarm.network.ClusterNetworksApi;
+import belt.http.swarm.network.ContainerViews;
 import belt.http.swarm.network.ContainersApi;
 import belt.http.swarm.network.ImagesApi;
 import belt.http.swarm.network.NetworkFinder;
@@ -94,6 +95,7 @@ public final class SwarmRoutes {
         var finder = new NetworkFinder(gate, local, engine);
         new NetworksApi(gate, local, engine, finder, attachments, passThrough).addTo(router);
         new ContainersApi(finder, attachments, networks, engine, passThrough).addTo(router);
+        new ContainerViews(finder, engine, passThrough).addTo(router);
         new ClusterNetworksApi(gate).addTo(router);
         new ImagesApi(engine, passThrough).addTo(router);
         new TicketsApi(gate, clock).addTo(router);

@@ -57,6 +57,7 @@ record EndpointSettings(Map<String, Json> members) {
         }
         var settled = new LinkedHashMap<>(members);
         settled.remove(ALIASES);
+        settled.remove("NetworkID"); // the cluster's, if a client copies a container
         settled.put(IPAM, new Json.Obj(addresses));
         return new Json.Obj(settled);
     }

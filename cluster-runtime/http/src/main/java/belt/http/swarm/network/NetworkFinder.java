@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,6 +20,9 @@ import java.util.Set;
 public final class NetworkFinder {
     /// Label of a stand-in: the id of the cluster network.
     static final String LABEL = "belt.network";
+
+    /// Label of the ingress network's stand-in, unless an older beltd made it.
+    private static final String INGRESS = "belt.network.ingress";
 
     static final Set<String> ON_EVERY_NODE = Set.of("bridge", "host", "none");
 
@@ -77,6 +81,19 @@ public final class NetworkFinder {
                 .flatMap(list -> NetworkAnswers.elements(list).stream().findFirst());
     }
 
+    /// The ids of all stand-ins, each with that of its cluster network.
+    Map<String, String> clusterIds() {
+        var ids = new LinkedHashMap<String, String>();
+        engine.find("/networks?filters=" + encode("{\"label\":[\"" + LABEL + "\"]}")).stream()
+                .flatMap(list -> NetworkAnswers.elements(list).stream())
+                .filter(each -> !NetworkAnswers.label(each, LABEL).isEmpty())
+                .forEach(each ->
+                        ids.put(
+                                NetworkAnswers.text(each, "Id"),
+                                NetworkAnswers.label(each, LABEL)));
+        return ids;
+    }
+
     /// Whether the engine has a network with this name or id that is not a stand-in.
     boolean isOfEngine(String name) {
         return engine.find("/networks/" + encode(name))
@@ -115,9 +132,15 @@ public final class NetworkFinder {
         members.put("Id", new Json.Text(NetworkAnswers.label(standIn, LABEL)));
         members.put("Scope", new Json.Text("swarm"));
         members.put("Driver", new Json.Text(NetworkSpec.OVERLAY));
+        members.put(
+                "Ingress",
+                new Json.Bool(
+                        !NetworkAnswers.label(standIn, INGRESS).isEmpty()
+                                || NetworkAnswers.text(standIn, "Name").equals("ingress")));
         if (members.get("Labels") instanceof Json.Obj(var labels)) {
             var others = new LinkedHashMap<>(labels);
             others.remove(LABEL);
+            others.remove(INGRESS);
             members.put("Labels", new Json.Obj(others));
         }
         return new Json.Obj(members);

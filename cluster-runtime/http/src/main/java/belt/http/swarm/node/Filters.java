@@ -69,6 +69,19 @@ public final class Filters {
         return texts;
     }
 
+    /// Parses them for the engine, which knows the keys.
+    public static Filters parse(Exchange exchange) {
+        return new Filters(read(exchange.query().text("filters")));
+    }
+
+    /// These filters with other values for a key; none takes the key away.
+    public Filters replacing(String key, List<String> others) {
+        Map<String, List<String>> changed = new LinkedHashMap<>(values);
+        changed.put(key, others);
+        changed.values().removeIf(List::isEmpty);
+        return new Filters(changed);
+    }
+
     /// These filters with one more value.
     public Filters with(String key, String value) {
         Map<String, List<String>> more = new LinkedHashMap<>(values);
