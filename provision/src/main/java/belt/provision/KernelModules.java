@@ -45,7 +45,9 @@ final class KernelModules {
     static Map<String, String> valuesOnceLoaded(HostFacts facts) {
         var values = new HashMap<>(facts.kernel());
         if (facts.system().modules().contains(CONNTRACK)) {
-            values.putIfAbsent(CONNTRACK_MAX, "");
+            SysctlProfile.keys().stream()
+                    .filter(key -> key.contains(CONNTRACK))
+                    .forEach(key -> values.putIfAbsent(key, ""));
         }
         return values;
     }

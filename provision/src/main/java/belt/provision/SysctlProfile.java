@@ -81,6 +81,8 @@ public record SysctlProfile(int nodes, int tasksPerNode) {
         all.add(
                 new Setting(
                         "net.netfilter.nf_conntrack_max", Math.clamp(hard * 4, 262_144, 1 << 20)));
+        // a late answer to a client that has closed its side must still find its way back
+        all.add(new Setting("net.netfilter.nf_conntrack_tcp_timeout_close_wait", 3600));
         all.add(new Setting("fs.inotify.max_user_instances", 8192));
         all.add(new Setting("fs.inotify.max_user_watches", 524_288));
         if (hard > FLOOR) { // for less, Linux's own values do

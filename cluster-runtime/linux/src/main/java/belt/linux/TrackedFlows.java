@@ -2,6 +2,8 @@ package belt.linux;
 
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -12,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// The kernel's connection tracking table in the calling thread's network namespace.
 public final class TrackedFlows {
@@ -26,6 +30,7 @@ public final class TrackedFlows {
     private static final int ADDRESSES = 1;
     private static final int PROTOCOL = 2;
     private static final int PROTOCOL_NUMBER = 1;
+    private static final int DESTINATION_PORT = 3;
     private static final int UDP = 17;
     private static final List<Integer> SOURCE = List.of(1, 3); // IPv4, IPv6
     private static final List<Integer> DESTINATION = List.of(2, 4);
@@ -45,6 +50,25 @@ public final class TrackedFlows {
     /// @return the number of deleted flows
     public static int forget(Collection<String> addresses) {
         Set<InetAddress> gone = parse(addresses);
+        return delete(flow -> turnedTo(gone, flow));
+    }
+
+    /// Deletes UDP flows that end at these ports of this namespace, so that the rules see their next datagram.
+    ///
+    /// @return the number of deleted flows
+    public static int forgetReceived(Set<Integer> ports) {
+        try {
+            Set<InetAddress> own =
+                    NetworkInterface.networkInterfaces()
+                            .flatMap(NetworkInterface::inetAddresses)
+                            .collect(Collectors.toSet());
+            return delete(flow -> receivedAt(own, ports, flow));
+        } catch (SocketException _) { // the namespace has no interface
+            return 0;
+        }
+    }
+
+    private static int delete(Function<Map<Integer, ByteBuffer>, Optional<Flow>> which) {
         try (var kernel = new Netlink()) {
             var found = new ArrayList<Flow>();
             kernel.ask(
@@ -52,7 +76,7 @@ public final class TrackedFlows {
                     Netlink.DUMP,
                     0,
                     new byte[0],
-                    answer -> turnedTo(gone, Netlink.attributes(answer)).ifPresent(found::add));
+                    answer -> which.apply(Netlink.attributes(answer)).ifPresent(found::add));
             for (Flow flow : found) {
                 kernel.ask(
                         DELETE, Netlink.ACKNOWLEDGE, flow.family(), flow.name().array(), _ -> {});
@@ -85,14 +109,42 @@ public final class TrackedFlows {
                 || server.equals(address(original, DESTINATION))) {
             return Optional.empty();
         }
+        return Optional.of(named(original));
+    }
+
+    private static Optional<Flow> receivedAt(
+            Set<InetAddress> own, Set<Integer> ports, Map<Integer, ByteBuffer> flow) {
+        ByteBuffer original = flow.get(ORIGINAL);
+        ByteBuffer reply = flow.get(REPLY);
+        if (original == null
+                || reply == null
+                || protocol(original) != UDP
+                || !ports.contains(destinationPort(original))) {
+            return Optional.empty();
+        }
+        // the answer to a question of this node's own would find no flow, and be dropped by a
+        // firewall
+        boolean received =
+                address(original, DESTINATION).filter(own::contains).equals(address(reply, SOURCE));
+        return received ? Optional.of(named(original)) : Optional.empty();
+    }
+
+    private static int destinationPort(ByteBuffer tuple) {
+        ByteBuffer protocol = Netlink.attributes(tuple).get(PROTOCOL);
+        ByteBuffer port =
+                protocol == null ? null : Netlink.attributes(protocol).get(DESTINATION_PORT);
+        return port == null ? 0 : Short.toUnsignedInt(port.order(ByteOrder.BIG_ENDIAN).getShort(0));
+    }
+
+    private static Flow named(ByteBuffer original) {
         ByteBuffer name =
                 ByteBuffer.allocate(4 + original.limit())
                         .order(ByteOrder.nativeOrder())
                         .putShort((short) (4 + original.limit()))
                         .putShort((short) (ORIGINAL | NESTED))
                         .put(original.duplicate());
-        boolean ipv4 = server.filter(Inet4Address.class::isInstance).isPresent();
-        return Optional.of(new Flow(ipv4 ? IPV4 : IPV6, name));
+        boolean ipv4 = address(original, SOURCE).filter(Inet4Address.class::isInstance).isPresent();
+        return new Flow(ipv4 ? IPV4 : IPV6, name);
     }
 
     private static boolean isAnswered(Map<Integer, ByteBuffer> flow) {

@@ -118,6 +118,7 @@ final class KernelState {
 
     /// Redirects clients of removed tasks to other tasks.
     void forgetFlows() throws InterruptedException {
+        flows.forgetEarly(table);
         flows.forget(
                 open.keySet(),
                 table.ingress().map(each -> host.place(each.network().id())).orElse(""));

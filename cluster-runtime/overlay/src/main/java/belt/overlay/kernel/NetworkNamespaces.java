@@ -48,6 +48,10 @@ public final class NetworkNamespaces {
     private static final Logger LOG = LoggerFactory.getLogger(NetworkNamespaces.class);
     private static final String GATHER_FILE = "/sys/class/net/vx0/gro_flush_timeout";
     private static final Duration GATHER_TIME = Duration.of(100, ChronoUnit.MICROS);
+
+    /// How many seconds a server may take for its answer once the client has closed its side; Linux allows 60.
+    private static final String HALF_CLOSED = "net.netfilter.nf_conntrack_tcp_timeout_close_wait";
+
     private static final List<String> SETTINGS =
             List.of(
                     "net.ipv4.ip_forward=1",
@@ -195,6 +199,9 @@ public final class NetworkNamespaces {
         for (String setting : SETTINGS) {
             int equals = setting.indexOf('=');
             sysctl.set(setting.substring(0, equals), setting.substring(equals + 1));
+        }
+        if (sysctl.find(HALF_CLOSED).isPresent()) {
+            sysctl.set(HALF_CLOSED, "3600");
         }
         if (DesiredState.families(delivery).contains("ip6")) {
             sysctl.set("net.ipv6.conf.all.disable_ipv6", "0");

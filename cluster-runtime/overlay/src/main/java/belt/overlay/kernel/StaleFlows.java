@@ -7,12 +7,14 @@ import belt.api.Message.NetworkDelivery;
 import belt.api.Message.NetworkService;
 import belt.core.BeltException;
 import belt.linux.TrackedFlows;
+import belt.model.Protocol;
 import belt.overlay.host.Host;
 import belt.overlay.table.NetworkTable;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +24,9 @@ final class StaleFlows {
 
     private final Host host;
     private final Map<String, Set<String>> addresses = new HashMap<>();
+
+    /// The published UDP ports that had a task at the last look.
+    private Set<Integer> served = Set.of();
 
     StaleFlows(Host host) {
         this.host = host;
@@ -81,6 +86,28 @@ final class StaleFlows {
             }
         }
         addresses.clear();
+    }
+
+    /// A client that began to send while a port had no task would never be redirected: each datagram renews its flow.
+    void forgetEarly(NetworkTable table) throws InterruptedException {
+        Set<Integer> now =
+                table.ports().stream()
+                        .filter(port -> port.protocol() == Protocol.UDP)
+                        .filter(port ->
+                                !table.targets(port).endpoints().isEmpty()
+                                        || !table.targets(port).others().isEmpty())
+                        .map(MeshPort::published)
+                        .collect(Collectors.toSet());
+        var begun = new HashSet<>(now);
+        begun.removeAll(served);
+        served = now;
+        try {
+            if (!begun.isEmpty()) {
+                host.in(Host.NODE, () -> TrackedFlows.forgetReceived(begun));
+            }
+        } catch (BeltException e) {
+            LOG.warn("cannot delete flows to published ports: {}", e.getMessage());
+        }
     }
 
     private void forget(String place, Set<String> gone) throws InterruptedException {

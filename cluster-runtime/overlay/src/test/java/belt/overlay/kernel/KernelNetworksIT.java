@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.Message.Endpoint;
 import belt.linux.Command;
+import belt.linux.Sysctl;
 import belt.model.Protocol;
 import belt.overlay.table.NetworkTable.PortKey;
+import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -242,6 +244,38 @@ class KernelNetworksIT {
             assertThat(after).startsWith("s").doesNotStartWith(before);
             assertThat(afterOutside).startsWith("i").doesNotStartWith(beforeOutside);
         }
+    }
+
+    @Test
+    void aSenderThatBeganBeforeTheFirstTaskIsRedirectedToo() throws Exception {
+        KernelNetworks first = cluster.networks.getFirst();
+        List<Endpoint> tasks =
+                List.of(endpoint("i11"), endpoint("i12"), endpoint("i21"), endpoint("i22"));
+        first.apply(Tables.endpoints(tasks.stream().map(Tables::resting).toList(), List.of()))
+                .get(9, TimeUnit.SECONDS);
+        try (DatagramSocket holder =
+                        Lab.in(cluster.nodes.getFirst(), () -> new DatagramSocket(8080));
+                DatagramSocket sender = Lab.connectUdp(cluster.client, "10.9.0.1", 8080)) {
+            sender.send(new DatagramPacket(new byte[1], 1));
+            holder.setSoTimeout(30_000);
+            holder.receive(new DatagramPacket(new byte[1], 1));
+
+            first.apply(Tables.endpoints(tasks, List.of())).get(9, TimeUnit.SECONDS);
+            assertThat(first.reconcile()).isZero();
+            assertThat(Lab.askUdp(sender)).startsWith("i").endsWith(" " + TwoNodes.CLIENT);
+        }
+    }
+
+    @Test
+    void aHalfClosedConnectionIsRememberedForAnHour() throws Exception {
+        assertThat(
+                        Lab.in(
+                                Lab.prefix("n1") + Tables.SHOP,
+                                () ->
+                                        Sysctl.own()
+                                                .find(
+                                                        "net.netfilter.nf_conntrack_tcp_timeout_close_wait")))
+                .contains("3600");
     }
 
     /// @param name `s11` or `i11`
