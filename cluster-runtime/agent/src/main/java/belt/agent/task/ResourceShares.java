@@ -36,6 +36,11 @@ public final class ResourceShares {
         var mine = new ArrayList<>(held.getOrDefault(task, List.of()));
         int before = mine.size();
         for (GenericResource each : reserved) {
+            if (!each.value().isEmpty() && !mine.contains(each) && isNamed(each.kind())) {
+                mine.addAll(free(each));
+            }
+        }
+        for (GenericResource each : reserved) {
             List<String> names = names(mine, each.kind());
             if (names.isEmpty() && isNamed(each.kind())) {
                 List<GenericResource> free = free(each);
@@ -76,13 +81,15 @@ public final class ResourceShares {
     }
 
     private List<GenericResource> free(GenericResource wanted) {
+        long count = wanted.value().isEmpty() ? wanted.count() : 1;
         List<GenericResource> free =
                 node.get().resources().generic().stream()
                         .filter(each -> each.kind().equals(wanted.kind()))
+                        .filter(each -> wanted.value().isEmpty() || each.equals(wanted))
                         .filter(each -> held.values().stream().noneMatch(of -> of.contains(each)))
-                        .limit(wanted.count())
+                        .limit(count)
                         .toList();
-        if (free.size() < wanted.count()) {
+        if (free.size() < count) {
             throw new BeltException.Unreachable(
                     AgentProblem.RESOURCE_TAKEN,
                     "of this node's "
@@ -90,7 +97,7 @@ public final class ResourceShares {
                             + " only "
                             + free.size()
                             + " are free and "
-                            + wanted.count()
+                            + count
                             + " are needed, until another task has ended");
         }
         return free;

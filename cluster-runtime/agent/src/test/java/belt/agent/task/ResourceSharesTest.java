@@ -114,4 +114,15 @@ class ResourceSharesTest {
         assertThat(shares.of(task("b"), reserved("gpu", 3)))
                 .isEqualTo(Map.of("gpu", "UUID1,UUID2,UUID3"));
     }
+
+    @Test
+    void aNameThatIsAskedForIsGivenOrWaitedFor() {
+        var shares = new ResourceShares(() -> NODE, TaskJournal.NONE);
+        List<GenericResource> second = List.of(new GenericResource("gpu", "UUID2", 0));
+        assertThat(shares.of(task("a"), second)).isEqualTo(Map.of("gpu", "UUID2"));
+        assertThatThrownBy(() -> shares.of(task("b"), second))
+                .isInstanceOf(BeltException.Unreachable.class);
+        assertThat(shares.of(task("c"), reserved("gpu", 2)))
+                .isEqualTo(Map.of("gpu", "UUID1,UUID3"));
+    }
 }

@@ -140,6 +140,9 @@ final class NodeTable {
         memory[index] += sign * need.memoryBytes;
         for (GenericResource each : need.generic) {
             generics.get(index).merge(each.kind(), sign * amount(each), NodeTable::sumOrNull);
+            if (!each.value().isEmpty()) {
+                generics.get(index).merge(name(each), (long) sign, NodeTable::sumOrNull);
+            }
         }
         for (HostPort port : need.hostPorts) {
             ports.get(index)
@@ -149,6 +152,10 @@ final class NodeTable {
 
     private static @Nullable Long sumOrNull(Long a, Long b) {
         return a + b == 0 ? null : Long.valueOf(a + b);
+    }
+
+    private static String name(GenericResource named) {
+        return named.kind() + "=" + named.value();
     }
 
     private static long amount(GenericResource each) {
@@ -166,6 +173,10 @@ final class NodeTable {
 
     private boolean hasGeneric(int index, Need need, List<GenericResource> has) {
         for (GenericResource wanted : need.generic) {
+            if (!wanted.value().isEmpty()
+                    && (!has.contains(wanted) || generics.get(index).containsKey(name(wanted)))) {
+                return false;
+            }
             long there = 0;
             for (GenericResource each : has) {
                 there += each.kind().equals(wanted.kind()) ? amount(each) : 0;

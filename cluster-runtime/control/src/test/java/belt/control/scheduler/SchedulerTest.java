@@ -202,6 +202,19 @@ class SchedulerTest {
     }
 
     @Test
+    void givesAResourceThatIsAskedForByNameToOneTask() {
+        var second = new GenericResource("GPU", "UUID2", 0);
+        var first = new GenericResource("GPU", "UUID1", 0);
+        cluster.join(Specs.node("both", Map.of(), new Resources(0, 0, 0, List.of(first, second))));
+        cluster.join(Specs.node("other", Map.of(), new Resources(0, 0, 0, List.of(first))));
+        lead();
+        ServiceId web = cluster.create(reserving(2, new Resources(0, 0, 0, List.of(second))));
+        cluster.settle();
+        assertThat(cluster.running(web)).hasSize(1);
+        expectReason(web, "no suitable node (insufficient resources on 2 nodes)");
+    }
+
+    @Test
     void keepsHostPortsApart() {
         join("node1", "a");
         join("node2", "a");

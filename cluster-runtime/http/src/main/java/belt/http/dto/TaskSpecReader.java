@@ -66,8 +66,9 @@ final class TaskSpecReader {
         List<GenericResource> generic = new ArrayList<>();
         for (Fields each : reservations.objects("GenericResources")) {
             if (each.has("NamedResourceSpec")) {
-                throw Rpc.invalidArgument(
-                        "generic resources are requested by their number, not by name");
+                Fields named = each.object("NamedResourceSpec");
+                generic.add(new GenericResource(named.text("Kind"), named.text("Value"), 0));
+                continue;
             }
             Fields discrete = each.object("DiscreteResourceSpec");
             generic.add(new GenericResource(discrete.text("Kind"), "", discrete.number("Value")));
