@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import belt.core.AtomicFile;
 import belt.core.BeltException;
+import belt.core.ShellWords;
 import belt.core.TextFile;
 import belt.provision.ssh.connect.SshProblem;
 import belt.provision.ssh.connect.SshTarget;
@@ -25,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -60,16 +63,40 @@ public final class KnownHosts {
     }
 
     /// The pinned keys of a host, in the file's order; empty if it is unknown.
+    ///
+    /// @throws BeltException.InvalidInput if it has only damaged keys: it must not pass for a new host
     public List<SshPublicKey> keysOf(SshTarget target) {
-        return entries().stream()
-                .filter(entry -> !entry.marked() && entry.matches(target.knownHostsName()))
-                .map(KnownHostsEntry::key)
-                .toList();
+        SortedMap<Integer, KnownHostsEntry> pins = pins(target);
+        List<SshPublicKey> keys =
+                pins.values().stream()
+                        .filter(KnownHostsEntry::intact)
+                        .map(KnownHostsEntry::key)
+                        .toList();
+        if (keys.isEmpty() && !pins.isEmpty()) {
+            throw broken(pins.firstKey(), "the key of " + target.knownHostsName() + " is damaged")
+                    .withRemedy(
+                            "ssh-keygen -R "
+                                    + ShellWords.quote(target.knownHostsName())
+                                    + " -f "
+                                    + ShellWords.quote(file.toString()));
+        }
+        return keys;
+    }
+
+    /// The entries that pin a key of a host, damaged ones too, by the numbers of their lines.
+    private SortedMap<Integer, KnownHostsEntry> pins(SshTarget target) {
+        SortedMap<Integer, KnownHostsEntry> pins = entries();
+        pins.values().removeIf(entry -> entry.marked() || !entry.matches(target.knownHostsName()));
+        return pins;
+    }
+
+    private List<SshPublicKey> writtenKeysOf(SshTarget target) {
+        return pins(target).values().stream().map(KnownHostsEntry::key).toList();
     }
 
     /// Whether a key is marked `@revoked` for this host.
     public boolean isRevoked(SshTarget target, SshPublicKey key) {
-        return entries().stream()
+        return entries().values().stream()
                 .anyMatch(entry ->
                         entry.revoked()
                                 && entry.matches(target.knownHostsName())
@@ -81,7 +108,8 @@ public final class KnownHosts {
         rewrite(lines -> {
             var line = target.knownHostsName() + " " + key;
             var all = new ArrayList<>(lines);
-            if (!keysOf(target).contains(key)) {
+            if (pins(target).values().stream()
+                    .noneMatch(pin -> pin.intact() && pin.key().equals(key))) {
                 all.add(line);
             }
             return all;
@@ -130,7 +158,7 @@ public final class KnownHosts {
     /// Makes these the only keys of a host. For keys from the provider, which take precedence over any earlier contact.
     /// A provider's key that the machine has replaced since is not restored.
     public void replace(SshTarget target, Collection<SshPublicKey> keys) {
-        if (keysOf(target).equals(List.copyOf(keys))
+        if (writtenKeysOf(target).equals(List.copyOf(keys))
                 || keys.stream().anyMatch(key -> isSucceeded(target, key))) {
             return;
         }
@@ -152,31 +180,23 @@ public final class KnownHosts {
     }
 
     private boolean isSucceeded(SshTarget target, SshPublicKey given) {
-        return lines().stream()
-                .filter(line -> line.endsWith(" " + INSTEAD_OF + given.fingerprint()))
-                .flatMap(line -> KnownHostsEntry.parse(line).stream())
-                .anyMatch(entry -> !entry.marked() && entry.matches(target.knownHostsName()));
+        return pins(target).values().stream()
+                .anyMatch(entry -> entry.comment().endsWith(INSTEAD_OF + given.fingerprint()));
     }
 
     /// Moves the keys of hosts to new addresses. All at once: one host may get another one's former address.
     ///
     /// @param moves old target → new target
     public void move(Map<SshTarget, SshTarget> moves) {
-        if (moves.keySet().stream().allMatch(from -> keysOf(from).isEmpty())) {
+        if (moves.keySet().stream().allMatch(from -> pins(from).isEmpty())) {
             return;
         }
         rewrite(lines -> {
             var kept = lines;
             var moved = new ArrayList<String>();
             for (Map.Entry<SshTarget, SshTarget> move : moves.entrySet()) {
-                String from = move.getKey().knownHostsName() + " ";
-                lines.stream()
-                        .map(line -> line.strip().replace('\t', ' '))
-                        .filter(line -> line.startsWith(from))
-                        .map(line ->
-                                move.getValue().knownHostsName()
-                                        + " "
-                                        + line.substring(from.length()))
+                pins(move.getKey()).values().stream()
+                        .map(entry -> entry.lineFor(move.getValue().knownHostsName()))
                         .forEach(moved::add);
                 kept = without(without(kept, move.getKey()), move.getValue());
             }
@@ -188,7 +208,7 @@ public final class KnownHosts {
 
     /// Removes a host's keys after its machine was removed: its address may be reused by another one.
     public void forget(SshTarget target) {
-        if (!keysOf(target).isEmpty()) {
+        if (!pins(target).isEmpty()) {
             rewrite(lines -> without(lines, target));
         }
     }
@@ -203,30 +223,38 @@ public final class KnownHosts {
                 .toList();
     }
 
-    private List<KnownHostsEntry> entries() {
-        var entries = new ArrayList<KnownHostsEntry>();
-        String text = text();
-        List<String> lines = text.lines().toList();
-        int number = 0;
-        for (String line : lines) {
-            number++;
+    /// By the numbers of their lines.
+    private SortedMap<Integer, KnownHostsEntry> entries() {
+        var entries = new TreeMap<Integer, KnownHostsEntry>();
+        String[] lines = text().split("\n", -1);
+        for (int number = 1; number <= lines.length; number++) {
+            String line = lines[number - 1];
             if (line.isBlank() || line.strip().startsWith("#")) {
                 continue;
             }
             Optional<KnownHostsEntry> entry = KnownHostsEntry.parse(line);
+            if (number == lines.length) { // without its end: another process may be appending it
+                entry = entry.filter(each -> each.intact() || each.revoked());
+            } else if (entry.isEmpty()) {
+                throw broken(number, "not a host key line")
+                        .withRemedy("sed -n " + number + "p " + ShellWords.quote(file.toString()));
+            }
             if (entry.isPresent()) {
-                entries.add(entry.get());
-            } else if (number < lines.size() || text.endsWith("\n")) {
-                throw new BeltException.InvalidInput(
-                        SshProblem.KNOWN_HOSTS_UNREADABLE,
-                        file + ":" + number + ": not a host key line");
-            } // else another process is appending this line
+                entries.put(number, entry.get());
+            }
         }
         return entries;
     }
 
+    private BeltException broken(int line, String what) {
+        return new BeltException.InvalidInput(
+                SshProblem.KNOWN_HOSTS_UNREADABLE, file + ":" + line + ": " + what);
+    }
+
+    /// As for OpenSSH, a carriage return ends no line.
     private List<String> lines() {
-        return text().lines().toList();
+        List<String> lines = List.of(text().split("\n", -1));
+        return lines.getLast().isEmpty() ? lines.subList(0, lines.size() - 1) : lines;
     }
 
     private String text() {

@@ -4,12 +4,12 @@ import belt.core.Glob;
 import belt.provision.ssh.key.SshPublicKey;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.util.Arrays;
 import java.util.Base64;
-import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -17,31 +17,40 @@ import javax.crypto.spec.SecretKeySpec;
 /// supported; `@cert-authority` lines never match as a plain key.
 ///
 /// @param marker `@revoked`, `@cert-authority`, or empty
-/// @param names patterns, already split
+/// @param names one hashed name, or patterns separated by commas
 /// @param key the key
-public record KnownHostsEntry(String marker, List<String> names, SshPublicKey key) {
+/// @param intact false if the key is cut off or otherwise damaged, so that OpenSSH passes the line over
+/// @param comment what follows the key; may be empty
+public record KnownHostsEntry(
+        String marker, String names, SshPublicKey key, boolean intact, String comment) {
+    /// Only blanks and tabs separate fields.
+    private static final Pattern LINE =
+            Pattern.compile(
+                    "[ \\t]*+(?!#)(?:(@[^ \\t]*+)[ \\t]++)?+([^ \\t]++)[ \\t]++([^ \\t]++)[ \\t]++([^ \\t\\r]++)(.*)",
+                    Pattern.DOTALL);
+
+    private static final int SALT_BYTES = 20;
+
+    /// @return empty for a comment, and for anything else that has no key
     public static Optional<KnownHostsEntry> parse(String line) {
-        String rest = line.strip().replace('\t', ' ');
-        String marker = "";
-        if (rest.startsWith("#")) {
+        Matcher fields = LINE.matcher(line.split("\0", 2)[0]);
+        if (!fields.matches()) {
             return Optional.empty();
         }
-        if (rest.startsWith("@")) {
-            int space = rest.indexOf(' ');
-            if (space < 0) {
-                return Optional.empty();
-            }
-            marker = rest.substring(0, space);
-            rest = rest.substring(space).strip();
-        }
-        int space = rest.indexOf(' ');
-        if (space < 0) {
-            return Optional.empty();
-        }
-        String mark = marker;
-        List<String> names = Arrays.asList(rest.substring(0, space).split(","));
-        return SshPublicKey.parse(rest.substring(space))
-                .map(k -> new KnownHostsEntry(mark, names, k));
+        String marker = Objects.requireNonNullElse(fields.group(1), "");
+        // OpenSSH takes the names of RSA's signatures for that of the key
+        String type = fields.group(3).replaceFirst("^rsa-sha2-(256|512)$", "ssh-rsa");
+        String base64 = fields.group(4);
+        return SshPublicKey.parse(type + " " + base64)
+                .map(key ->
+                        new KnownHostsEntry(
+                                marker,
+                                fields.group(2),
+                                key,
+                                key.type().equals(type)
+                                        && key.base64().equals(base64)
+                                        && KeyBlob.isComplete(key),
+                                fields.group(5).strip()));
     }
 
     public boolean marked() {
@@ -52,11 +61,16 @@ public record KnownHostsEntry(String marker, List<String> names, SshPublicKey ke
         return marker.equals("@revoked");
     }
 
+    /// @param name `HOST` or `[HOST]:PORT`, in any case
     public boolean matches(String name) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        if (names.startsWith("|")) {
+            return matchesHash(lower);
+        }
         boolean any = false;
-        for (String pattern : names) {
+        for (String pattern : names.toLowerCase(Locale.ROOT).split(",", -1)) {
             boolean negated = pattern.startsWith("!");
-            if (matchesOne(negated ? pattern.substring(1) : pattern, name)) {
+            if (Glob.matches(negated ? pattern.substring(1) : pattern, lower)) {
                 if (negated) {
                     return false;
                 }
@@ -66,24 +80,26 @@ public record KnownHostsEntry(String marker, List<String> names, SshPublicKey ke
         return any;
     }
 
-    private static boolean matchesOne(String pattern, String name) {
-        if (pattern.startsWith("|1|")) {
-            return matchesHash(pattern, name);
-        }
-        return Glob.matches(pattern.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT));
+    /// A line that gives its key and comment to another host.
+    String lineFor(String name) {
+        return name + " " + key + (comment.isEmpty() ? "" : " " + comment);
     }
 
-    private static boolean matchesHash(String pattern, String name) {
-        String[] parts = pattern.split("\\|");
+    private boolean matchesHash(String name) {
+        String[] parts = names.split("\\|", -1);
         if (parts.length != 4) {
             return false;
         }
         try {
+            byte[] salt = Base64.getDecoder().decode(parts[2]);
             var mac = Mac.getInstance("HmacSHA1"); // required by the file's format
-            mac.init(new SecretKeySpec(Base64.getDecoder().decode(parts[2]), "HmacSHA1"));
+            mac.init(new SecretKeySpec(salt, "HmacSHA1"));
             byte[] hash = mac.doFinal(name.getBytes(StandardCharsets.UTF_8));
-            return MessageDigest.isEqual(hash, Base64.getDecoder().decode(parts[3]));
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            Base64.Encoder text = Base64.getEncoder();
+            return salt.length == SALT_BYTES
+                    && names.equals(
+                            "|1|" + text.encodeToString(salt) + "|" + text.encodeToString(hash));
+        } catch (GeneralSecurityException | IllegalArgumentException _) {
             return false;
         }
     }
