@@ -5,25 +5,25 @@ import belt.core.FileFailure;
 import belt.core.ShellWords;
 import belt.core.TextFile;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.PatternSyntaxException;
+import java.util.function.Consumer;
 
 /// Reads the lines of ssh_config, including those of all included files.
 ///
-/// @param home the operator's home folder, for `~`
+/// @param operator whose home folder `~` is
 /// @param folder the folder of relative `Include` paths
 /// @param own whether it is the operator's own file, which no other user may write
-record ConfigFiles(Path home, Path folder, boolean own) {
+/// @param notices told of what belt does not read as ssh does
+record ConfigFiles(
+        SshConfig.Operator operator, Path folder, boolean own, Consumer<String> notices) {
     /// OpenSSH's limit.
     private static final int DEEPEST = 16;
 
@@ -42,26 +42,36 @@ record ConfigFiles(Path home, Path folder, boolean own) {
         }
         var directives = new ArrayList<Directive>();
         int number = 0;
-        for (String line : text.get().lines().toList()) {
+        for (String line : text.get().split("\n", -1)) {
             number++;
-            Optional<List<String>> words = Words.of(line);
-            if (words.isEmpty()) {
-                throw unreadable(Path.of(file + ":" + number), "has a quote that stays open");
+            Optional<Delimited> words = Words.keyword(line);
+            if (words.isPresent()) {
+                directives.add(directive(file, number, words.get(), depth));
             }
-            if (words.get().isEmpty()) {
-                continue;
-            }
-            String keyword = words.get().getFirst().toLowerCase(Locale.ROOT);
-            List<String> arguments = words.get().subList(1, words.get().size());
-            var included = new ArrayList<List<Directive>>();
-            if (keyword.equals("include")) {
-                for (String each : arguments) {
-                    named(each).forEach(more -> included.add(read(more, depth + 1)));
-                }
-            }
-            directives.add(new Directive(file, number, keyword, arguments, included));
         }
         return directives;
+    }
+
+    private Directive directive(Path file, int number, Delimited words, int depth) {
+        String place = file + ":" + number;
+        List<String> arguments =
+                Words.arguments(words.rest())
+                        .orElseThrow(
+                                () -> unreadable(Path.of(place), "has a quote that stays open"));
+        String keyword = HostName.lower(words.word());
+        var included = new ArrayList<List<Directive>>();
+        if (keyword.equals("include")) {
+            for (String each : arguments) {
+                named(each, place).forEach(more -> included.add(read(more, depth + 1)));
+            }
+        }
+        return new Directive(
+                file,
+                number,
+                keyword.equals("identityfile2") ? "identityfile" : keyword,
+                words.rest(),
+                arguments,
+                included);
     }
 
     private Optional<String> text(Path file) {
@@ -73,7 +83,14 @@ record ConfigFiles(Path home, Path folder, boolean own) {
                 throw unreadable(file, "may be written by others, so that ssh refuses it too")
                         .withRemedy("chmod go-w " + ShellWords.quote(file.toString()));
             }
-            return Optional.of(TextFile.read(file));
+            byte[] bytes = Files.readAllBytes(file);
+            String text = TextFile.decode(file.toString(), bytes);
+            if (!text.equals(new String(bytes, StandardCharsets.UTF_8))) {
+                notices.accept(
+                        file
+                                + ":1: ssh does not read a byte order mark; save the file as plain UTF-8");
+            }
+            return Optional.of(text);
         } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (IOException e) {
@@ -90,49 +107,20 @@ record ConfigFiles(Path home, Path folder, boolean own) {
                 || rights.contains(PosixFilePermission.OTHERS_WRITE);
     }
 
-    /// The files that an `Include` matches, sorted by name.
-    private List<Path> named(String pattern) {
-        Path whole =
-                pattern.startsWith("~/") ? home.resolve(pattern.substring(2)) : Path.of(pattern);
-        Path absolute = folder.resolve(whole);
-        List<Path> found = List.of(absolute.getRoot());
-        for (Path part : absolute) {
-            var next = new ArrayList<Path>();
-            for (Path each : found) {
-                next.addAll(below(each, part.toString()));
-            }
-            found = next;
+    /// The files that an `Include` matches.
+    private List<Path> named(String pattern, String place) {
+        if (pattern.contains("%") || pattern.contains("${")) {
+            notices.accept(
+                    place + ": Include '" + pattern + "' is read without tokens and variables");
         }
-        return found.stream().filter(Files::isRegularFile).toList();
-    }
-
-    /// As in glob(7): a `*` does not match a leading dot.
-    private static List<Path> below(Path folder, String name) {
-        if (name.chars().noneMatch(c -> c == '*' || c == '?' || c == '[')) {
-            return List.of(folder.resolve(name));
+        if (!pattern.startsWith("~")) {
+            return IncludePattern.files(pattern.startsWith("/") ? Path.of("/") : folder, pattern);
         }
-        PathMatcher matcher;
-        try {
-            matcher =
-                    folder.getFileSystem()
-                            .getPathMatcher("glob:" + name.replaceAll("([{}])", "\\\\$1"));
-        } catch (PatternSyntaxException _) {
-            return List.of(folder.resolve(name)); // a bracket that stays open stands for itself
+        Optional<String> below = Expansion.belowHome(operator, pattern);
+        if (below.isEmpty()) {
+            notices.accept(place + ": Include '" + pattern + "' is left out; write the whole path");
         }
-        var found = new ArrayList<Path>();
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(folder)) {
-            for (Path each : all) {
-                Path last = each.getFileName();
-                boolean hidden = last.toString().startsWith(".") && !name.startsWith(".");
-                if (!hidden && matcher.matches(last)) {
-                    found.add(each);
-                }
-            }
-        } catch (IOException _) {
-            return List.of(); // no such folder: ssh ignores it too
-        }
-        found.sort(null);
-        return found;
+        return below.map(rest -> IncludePattern.files(operator.home(), rest)).orElse(List.of());
     }
 
     private static BeltException unreadable(Path where, String what) {

@@ -2,16 +2,13 @@ package belt.provider.sshconfig;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,10 +27,17 @@ final class HostReading {
                     KEY_FILE,
                     JUMP,
                     COMMAND);
+
+    /// These change which host ssh reaches, from where, or with which key; belt only names them.
+    private static final List<String> UNSUPPORTED =
+            List.of(
+                    "canonicalizehostname",
+                    "bindaddress",
+                    "bindinterface",
+                    "certificatefile",
+                    "pkcs11provider");
+
     private static final List<String> DEFAULT_KEYS = List.of("id_rsa", "id_ecdsa", "id_ed25519");
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)\\}");
-    private static final Pattern TOKEN = Pattern.compile("%(.?)");
-    private static final int LAST_PORT = 65_535;
 
     private final SshConfig.Operator operator;
     private final String alias;
@@ -42,8 +46,14 @@ final class HostReading {
     private final Map<String, Directive> first = new HashMap<>();
     private final List<Directive> keyFiles = new ArrayList<>();
     private final Set<String> leftOut = new LinkedHashSet<>();
+    private final Expansion expansion;
     private boolean active = true;
+
+    /// The `Match` around the current line, if belt cannot tell whether it applies.
     private @Nullable Directive match;
+
+    /// The name that the first pass ended with; null during that pass.
+    private @Nullable String finalName;
 
     /// @param toldUser the account configured in belt; null for none
     /// @param toldPort the port configured in belt; 0 for none
@@ -53,6 +63,12 @@ final class HostReading {
         this.alias = alias;
         this.toldUser = toldUser;
         this.toldPort = toldPort;
+        this.expansion = new Expansion(operator, leftOut::add);
+    }
+
+    /// From now on the name is settled, and `Host` lines are matched against it instead of the alias.
+    void beginFinalPass() {
+        finalName = HostName.canonical(name());
     }
 
     /// Evaluates the lines of a file from its start.
@@ -68,12 +84,13 @@ final class HostReading {
             switch (each.keyword()) {
                 case "host" -> {
                     match = never ? outerMatch : null;
-                    active = !never && HostPattern.anyMatches(each.arguments(), alias);
+                    String name = Objects.requireNonNullElse(finalName, alias);
+                    active = !never && HostPattern.anyMatches(each.arguments(), name);
                 }
                 case "match" -> {
-                    boolean all = each.arguments().equals(List.of("all"));
-                    active = !never && all;
-                    match = never || all || excludes(each.arguments()) ? outerMatch : each;
+                    Optional<Boolean> applies = never ? Optional.of(false) : applies(each);
+                    active = applies.orElse(false);
+                    match = applies.isPresent() ? outerMatch : each;
                 }
                 case "include" -> {
                     boolean outer = active;
@@ -89,15 +106,8 @@ final class HostReading {
     }
 
     private void take(Directive each) {
-        String keyword = each.keyword().equals(COMMAND) ? JUMP : each.keyword();
-        boolean told =
-                keyword.equals("user") && toldUser != null
-                        || keyword.equals("port") && toldPort != 0;
-        boolean matters =
-                USED.contains(each.keyword())
-                        && !told
-                        && (keyword.equals(KEY_FILE) || !first.containsKey(keyword));
-        if (!matters) {
+        String keyword = each.keyword();
+        if (!matters(keyword)) {
             return;
         }
         if (!active) {
@@ -111,17 +121,45 @@ final class HostReading {
         }
     }
 
-    /// Whether a `Match` certainly does not apply to this host.
-    private boolean excludes(List<String> criteria) {
-        for (int i = 0; i + 1 < criteria.size(); i++) {
-            String word = criteria.get(i).toLowerCase(Locale.ROOT);
-            List<String> patterns = Arrays.asList(criteria.get(i + 1).split(","));
-            if (word.equals("originalhost") && !HostPattern.anyMatches(patterns, alias)
-                    || word.equals("host") && !HostPattern.anyMatches(patterns, name())) {
-                return true;
+    /// Whether a line with this keyword could still change the result.
+    private boolean matters(String keyword) {
+        Directive jump = first.get(JUMP);
+        boolean settled =
+                switch (keyword) {
+                    case "user" -> toldUser != null;
+                    case "port" -> toldPort != 0;
+                    case "hostname" -> finalName != null;
+                    case JUMP -> first.containsKey(COMMAND);
+                    case COMMAND -> jump != null && !jump.value().equalsIgnoreCase("none");
+                    default -> !USED.contains(keyword) && !UNSUPPORTED.contains(keyword);
+                };
+        return !settled && !first.containsKey(keyword);
+    }
+
+    /// @return empty if belt cannot tell
+    private Optional<Boolean> applies(Directive line) {
+        Optional<List<Criterion>> criteria = Criterion.parse(line.rest());
+        boolean certain = criteria.isPresent();
+        for (Criterion each : criteria.orElse(List.of())) {
+            Optional<Boolean> holds = holds(each);
+            if (holds.equals(Optional.of(each.negated()))) {
+                return Optional.of(false);
             }
+            certain &= holds.isPresent();
         }
-        return false;
+        return certain ? Optional.of(true) : Optional.empty();
+    }
+
+    /// `user` stays open: where ssh would compare the operator's own account, belt logs in as root or the recorded one.
+    private Optional<Boolean> holds(Criterion criterion) {
+        return switch (criterion.name()) {
+            case "all" -> Optional.of(true);
+            case "final", "canonical" -> Optional.of(finalName != null);
+            case "host" -> Optional.of(criterion.listsHost(name()));
+            case "originalhost" -> Optional.of(criterion.listsHost(alias));
+            case "localuser" -> Optional.of(criterion.lists(operator.user()));
+            default -> Optional.empty();
+        };
     }
 
     /// The result.
@@ -131,18 +169,17 @@ final class HostReading {
                         ? toldUser
                         : Optional.ofNullable(first.get("user")).map(Directive::value).orElse(null);
         int port = toldPort != 0 ? toldPort : port();
+        String name = HostName.canonical(name());
         var tokens = new HashMap<Character, String>();
-        tokens.put('h', name());
+        tokens.put('h', name);
         tokens.put('n', alias);
         tokens.put('p', Integer.toString(port));
         tokens.put('r', user == null ? operator.user() : user);
+        List<SshHost.Jump> jumps = jumps(tokens);
         tokens.put('u', operator.user());
         tokens.put('d', operator.home().toString());
-        List<SshHost.Jump> jumps =
-                Optional.ofNullable(first.get(JUMP))
-                        .map(each -> jumps(each, tokens))
-                        .orElse(List.of());
-        return new SshHost(alias, name(), port, user, keys(tokens), jumps);
+        noteUnsupported();
+        return new SshHost(alias, HostName.lower(name), port, user, keys(tokens), jumps);
     }
 
     /// Descriptions of skipped lines that might apply to this host.
@@ -150,40 +187,57 @@ final class HostReading {
         return leftOut;
     }
 
+    private void noteUnsupported() {
+        for (String keyword : UNSUPPORTED) {
+            Directive line = first.get(keyword);
+            if (line != null && !line.rest().matches("(?i)(no|false|none)(\\s.*)?")) {
+                leftOut.add(line.place() + ": " + keyword + " is not supported and left out");
+            }
+        }
+    }
+
     private String name() {
+        if (finalName != null) {
+            return finalName;
+        }
         Directive named = first.get("hostname");
-        String name =
-                named == null
-                        ? alias
-                        : filled(named, named.value(), Map.of('h', alias)).orElse(alias);
-        return name.toLowerCase(Locale.ROOT);
+        return named == null
+                ? alias
+                : expansion.text(named, named.value(), Map.of('h', alias)).orElse(alias);
     }
 
     private int port() {
         Directive named = first.get("port");
-        if (named == null) {
-            return SshHost.DEFAULT_PORT;
-        }
-        String text = named.value();
-        int port = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
-        if (port < 1 || port > LAST_PORT) {
-            throw named.wrong("'" + text + "' is no port");
-        }
-        return port;
+        return named == null
+                ? SshHost.DEFAULT_PORT
+                : PortNumber.parse(named.value())
+                        .orElseThrow(() -> named.wrong("'" + named.value() + "' is no port"));
     }
 
-    private List<SshHost.Jump> jumps(Directive from, Map<Character, String> tokens) {
-        if (from.keyword().equals(COMMAND)) {
-            if (!from.value().equalsIgnoreCase("none")) {
-                leftOut.add(
-                        from.place()
-                                + ": ProxyCommand is not run and left out; belt knows ProxyJump");
-            }
+    private List<SshHost.Jump> jumps(Map<Character, String> tokens) {
+        Directive command = first.get(COMMAND);
+        if (command != null && !command.rest().equalsIgnoreCase("none")) {
+            leftOut.add(
+                    command.place()
+                            + ": ProxyCommand is not run and left out; belt knows ProxyJump");
+        }
+        Directive from = first.get(JUMP);
+        if (from == null) {
             return List.of();
         }
-        return filled(from, from.value(), tokens)
-                .map(text -> JumpList.parse(from, text))
-                .orElse(List.of());
+        var jumps = new ArrayList<SshHost.Jump>();
+        for (SshHost.Jump jump : JumpList.parse(from)) {
+            Optional<String> host = expansion.text(from, jump.host(), tokens);
+            Optional<String> user =
+                    expansion.text(from, Objects.requireNonNullElse(jump.user(), ""), tokens);
+            if (host.isEmpty() || user.isEmpty()) {
+                return List.of();
+            }
+            jumps.add(
+                    new SshHost.Jump(
+                            host.get(), jump.port(), jump.user() == null ? null : user.get()));
+        }
+        return jumps;
     }
 
     private SshHost.Keys keys(Map<Character, String> tokens) {
@@ -194,21 +248,16 @@ final class HostReading {
                                 .toList()
                         : keyFiles.stream()
                                 .filter(each -> !each.value().equalsIgnoreCase("none"))
-                                .flatMap(each -> path(each, tokens).stream())
+                                .flatMap(each -> expansion.path(each, tokens).stream())
                                 .distinct()
                                 .toList();
-        boolean only =
-                Stream.ofNullable(first.get("identitiesonly"))
-                        .anyMatch(each -> yes(each, each.value()));
+        boolean only = Stream.ofNullable(first.get("identitiesonly")).anyMatch(HostReading::yes);
         return new SshHost.Keys(files, only, agent(tokens));
     }
 
-    private static boolean yes(Directive from, String text) {
-        return switch (text.toLowerCase(Locale.ROOT)) {
-            case "yes", "true" -> true;
-            case "no", "false" -> false;
-            default -> throw from.wrong("is yes or no, not '" + text + "'");
-        };
+    private static boolean yes(Directive from) {
+        return from.flag()
+                .orElseThrow(() -> from.wrong("is yes or no, not '" + from.value() + "'"));
     }
 
     private @Nullable Path agent(Map<Character, String> tokens) {
@@ -222,44 +271,6 @@ final class HostReading {
             String socket = operator.environment().getOrDefault(variable, "");
             return socket.isEmpty() ? null : Path.of(socket);
         }
-        return path(named, tokens).orElse(null);
-    }
-
-    /// A file named by a line, with `~` and tokens expanded.
-    private Optional<Path> path(Directive from, Map<Character, String> tokens) {
-        return filled(from, from.value(), tokens)
-                .map(text ->
-                        VARIABLE.matcher(text)
-                                .replaceAll(found ->
-                                        Matcher.quoteReplacement(
-                                                operator.environment()
-                                                        .getOrDefault(found.group(1), ""))))
-                .map(text ->
-                        text.startsWith("~/")
-                                ? operator.home().resolve(text.substring(2))
-                                : Path.of(text).toAbsolutePath());
-    }
-
-    /// Expands the tokens of a value; empty if it has an unknown one.
-    private Optional<String> filled(Directive from, String text, Map<Character, String> tokens) {
-        Matcher token = TOKEN.matcher(text);
-        var filled = new StringBuilder();
-        while (token.find()) {
-            String name = token.group(1);
-            String value =
-                    name.equals("%") ? name : name.isEmpty() ? null : tokens.get(name.charAt(0));
-            if (value == null) {
-                leftOut.add(
-                        from.place()
-                                + ": the value '"
-                                + text
-                                + "' is left out, since belt does not know %"
-                                + name);
-                return Optional.empty();
-            }
-            token.appendReplacement(filled, Matcher.quoteReplacement(value));
-        }
-        token.appendTail(filled);
-        return Optional.of(filled.toString());
+        return expansion.path(named, tokens).orElse(null);
     }
 }

@@ -33,11 +33,23 @@ public final class SshConfig {
 
     private final Operator operator;
     private final List<List<Directive>> files;
-    private final Set<String> leftOut = new LinkedHashSet<>();
+    private final Set<String> leftOut;
 
-    private SshConfig(Operator operator, List<List<Directive>> files) {
+    /// Whether a `Match` has the criterion `final`, for which ssh goes through all files a second time.
+    private final boolean twice;
+
+    private SshConfig(Operator operator, List<List<Directive>> files, Set<String> leftOut) {
         this.operator = operator;
         this.files = files;
+        this.leftOut = leftOut;
+        List<Directive> lines =
+                files.stream().flatMap(List::stream).flatMap(Directive::withIncluded).toList();
+        leftOut.addAll(LineCheck.notices(lines, operator.environment().keySet()));
+        this.twice =
+                lines.stream()
+                        .filter(line -> line.keyword().equals("match"))
+                        .flatMap(line -> Criterion.parse(line.rest()).orElse(List.of()).stream())
+                        .anyMatch(criterion -> criterion.name().equals("final"));
     }
 
     /// @throws BeltException.InvalidInput if a file cannot be read
@@ -48,12 +60,14 @@ public final class SshConfig {
     /// @param everybodys the folder of the system-wide `ssh_config`
     static SshConfig read(Operator operator, Path everybodys) {
         Path own = operator.home().resolve(".ssh").toAbsolutePath();
-        return new SshConfig(
-                operator,
+        var notices = new LinkedHashSet<String>();
+        List<List<Directive>> files =
                 List.of(
-                        new ConfigFiles(operator.home(), own, true).read(own.resolve("config")),
-                        new ConfigFiles(operator.home(), everybodys, false)
-                                .read(everybodys.resolve("ssh_config"))));
+                        new ConfigFiles(operator, own, true, notices::add)
+                                .read(own.resolve("config")),
+                        new ConfigFiles(operator, everybodys, false, notices::add)
+                                .read(everybodys.resolve("ssh_config")));
+        return new SshConfig(operator, files, notices);
     }
 
     /// The settings for a host; those configured in belt take precedence.
@@ -65,6 +79,10 @@ public final class SshConfig {
     public SshHost host(String alias, @Nullable String user, int port) {
         var reading = new HostReading(operator, alias, user, port);
         files.forEach(reading::read);
+        if (twice) {
+            reading.beginFinalPass();
+            files.forEach(reading::read);
+        }
         SshHost host = reading.host();
         synchronized (leftOut) {
             leftOut.addAll(reading.leftOut());
@@ -102,7 +120,7 @@ public final class SshConfig {
         return way;
     }
 
-    /// Descriptions of skipped lines that might apply to the hosts queried so far.
+    /// Descriptions of lines that ssh would refuse, and of skipped ones that might apply to the hosts queried so far.
     public List<String> leftOut() {
         synchronized (leftOut) {
             return List.copyOf(leftOut);

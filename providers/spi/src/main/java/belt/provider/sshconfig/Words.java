@@ -9,29 +9,24 @@ import java.util.Optional;
 final class Words {
     private Words() {}
 
-    /// @return keyword as written, then arguments; an empty list for blank lines and comments; empty if a quote is not
-    ///   closed
-    static Optional<List<String>> of(String line) {
-        String text = line.strip();
-        if (text.isEmpty() || text.startsWith("#")) {
-            return Optional.of(List.of());
+    /// The keyword as written, and the rest of the line.
+    ///
+    /// @return empty for what ssh passes over: blank lines, comments, a keyword with an open quote
+    static Optional<Delimited> keyword(String line) {
+        int end = line.indexOf('\0') < 0 ? line.length() : line.indexOf('\0');
+        while (end > 0 && " \t\r\f".indexOf(line.charAt(end - 1)) >= 0) {
+            end--;
         }
-        int end = 0;
-        while (end < text.length() && !isBlank(text.charAt(end)) && text.charAt(end) != '=') {
-            end++;
-        }
-        var words = new ArrayList<String>();
-        words.add(text.substring(0, end));
-        int from = pastBlanks(text, end);
-        if (from < text.length() && text.charAt(from) == '=') {
-            from++;
-        }
-        return arguments(text, from, words) ? Optional.of(words) : Optional.empty();
+        return Delimited.of(line.substring(0, end))
+                .flatMap(first ->
+                        first.word().isEmpty() ? Delimited.of(first.rest()) : Optional.of(first))
+                .filter(first -> !first.word().isEmpty() && !first.word().startsWith("#"));
     }
 
-    /// @return false if a quote is not closed
-    private static boolean arguments(String text, int from, List<String> words) {
-        int at = pastBlanks(text, from);
+    /// @return empty if a quote is not closed
+    static Optional<List<String>> arguments(String text) {
+        var words = new ArrayList<String>();
+        int at = pastBlanks(text, 0);
         while (at < text.length() && text.charAt(at) != '#') {
             var word = new StringBuilder();
             char quote = 0;
@@ -54,12 +49,12 @@ final class Words {
                 }
             }
             if (quote != 0) {
-                return false;
+                return Optional.empty();
             }
             words.add(word.toString());
             at = pastBlanks(text, at);
         }
-        return true;
+        return Optional.of(words);
     }
 
     private static int pastBlanks(String text, int from) {

@@ -143,7 +143,7 @@ class SshConfigTest {
                         "  User ada",
                         "Match exec \"true\"",
                         "  User bob",
-                        "Match host db",
+                        "Match host db user root",
                         "  Port 3",
                         "Match all",
                         "  ForwardAgent yes",
