@@ -73,12 +73,7 @@ public final class KnownHosts {
                         .map(KnownHostsEntry::key)
                         .toList();
         if (keys.isEmpty() && !pins.isEmpty()) {
-            throw broken(pins.firstKey(), "the key of " + target.knownHostsName() + " is damaged")
-                    .withRemedy(
-                            "ssh-keygen -R "
-                                    + ShellWords.quote(target.knownHostsName())
-                                    + " -f "
-                                    + ShellWords.quote(file.toString()));
+            throw broken(pins.firstKey(), "the key of " + target.knownHostsName() + " is damaged");
         }
         return keys;
     }
@@ -236,8 +231,7 @@ public final class KnownHosts {
             if (number == lines.length) { // without its end: another process may be appending it
                 entry = entry.filter(each -> each.intact() || each.revoked());
             } else if (entry.isEmpty()) {
-                throw broken(number, "not a host key line")
-                        .withRemedy("sed -n " + number + "p " + ShellWords.quote(file.toString()));
+                throw broken(number, "not a host key line");
             }
             if (entry.isPresent()) {
                 entries.put(number, entry.get());
@@ -248,7 +242,8 @@ public final class KnownHosts {
 
     private BeltException broken(int line, String what) {
         return new BeltException.InvalidInput(
-                SshProblem.KNOWN_HOSTS_UNREADABLE, file + ":" + line + ": " + what);
+                        SshProblem.KNOWN_HOSTS_UNREADABLE, file + ":" + line + ": " + what)
+                .withRemedy("sed -n " + line + "p " + ShellWords.quote(file.toString()));
     }
 
     /// As for OpenSSH, a carriage return ends no line.
