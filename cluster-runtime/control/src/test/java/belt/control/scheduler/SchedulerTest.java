@@ -89,8 +89,8 @@ class SchedulerTest {
         assertThat(verdicts)
                 .extracting(each -> each.hostname() + " " + String.join("; ", each.reasons()))
                 .containsExactly(
-                        "node1 constraint node.labels.zone==b is not met: it has a",
                         "node2 it is drained",
+                        "node1 constraint node.labels.zone==b is not met: it has a",
                         "node3 it is down: heartbeat failure",
                         "node4 processors left: 1, a task reserves 3");
         assertThat(verdicts)
