@@ -46,7 +46,13 @@ public final class FakeNode implements NodeConnection {
     public record Entry(String kind, int mode, String owner, String text) {
         String seen() {
             String detail = kind.equals("file") ? Sha256.ofText(text) : text;
-            return kind + " " + Integer.toOctalString(mode) + " " + owner + " " + detail;
+            return kind
+                    + " "
+                    + (kind.equals("link") ? "0022" : Integer.toOctalString(mode))
+                    + " "
+                    + owner
+                    + " "
+                    + detail;
         }
     }
 
@@ -137,7 +143,7 @@ public final class FakeNode implements NodeConnection {
         if (look.find()) {
             return List.of(look.group(1).split(" ")).stream()
                     .map(path -> files.get(path.replaceFirst("/\\.$", "")))
-                    .map(there -> there == null ? "none 0 -\n" : there.seen() + "\n")
+                    .map(there -> there == null ? "none 0022 -\n" : there.seen() + "\n")
                     .collect(Collectors.joining());
         }
         Matcher exists = EXISTS.matcher(script);

@@ -336,7 +336,8 @@ class ModulesTest {
         assertThat(failure("systemd: {unit: x, state: started}"))
                 .isEqualTo("the node does not run systemd, belt manages no services there");
         assertThatThrownBy(() -> play("service: {name: x}"))
-                .hasMessage("site.yml:3:7: service needs state or enabled");
+                .hasMessage(
+                        "site.yml:3:7: service needs state or enabled or masked or daemon_reload");
     }
 
     @Test

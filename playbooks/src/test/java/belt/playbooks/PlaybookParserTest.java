@@ -228,7 +228,7 @@ class PlaybookParserTest {
                 "{meta: refresh_inventory} => site.yml:3:8: meta: refresh_inventory is not supported by belt; there is flush_handlers, end_host, end_play, reset_connection, noop",
                 "{command: x, become_method: su} => site.yml:3:20: become_method su is not supported by belt",
                 "{command: x, wen: y} => site.yml:3:20: a task has no key wen; did you mean when?",
-                "{command: x, when: '{{ y }}'} => site.yml:3:26: when is an expression already: leave the {{ }} out",
+                "{command: x, when: '{{ y | nope }}'} => site.yml:3:26: the filter 'nope' is not supported by belt",
                 "{command: x, when: a ==} => site.yml:3:26: the expression ends early",
                 "{command: 'echo {{ x | upper( }}'} => site.yml:3:8: the expression ends early",
                 "{command: 'echo {{ x | defualt(1) }}'} => site.yml:3:8: the filter 'defualt' (did you mean default?) is not supported by belt",

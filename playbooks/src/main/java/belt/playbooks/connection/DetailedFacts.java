@@ -4,6 +4,7 @@ import belt.playbooks.PlaybookProblem;
 import belt.playbooks.jinja.JinjaException;
 import belt.provision.ssh.RemoteCommand;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ public final class DetailedFacts {
                     "ansible_interfaces",
                     "ansible_machine_id",
                     "ansible_memfree_mb",
+                    "ansible_memory_mb",
                     "ansible_mounts",
                     "ansible_processor",
                     "ansible_processor_cores",
@@ -185,21 +187,37 @@ public final class DetailedFacts {
     }
 
     private static void memory(List<String> lines, Map<String, Object> facts) {
-        Map<String, String> names =
-                Map.of(
-                        "MemFree",
-                        "ansible_memfree_mb",
-                        "SwapTotal",
-                        "ansible_swaptotal_mb",
-                        "SwapFree",
-                        "ansible_swapfree_mb");
+        Map<String, Long> read = new HashMap<>();
         for (String line : lines) {
-            String[] words = line.split("\\s+");
-            String name = names.get(words[0]);
-            if (name != null) {
-                facts.put(name, Long.parseLong(words[1]) / 1024);
-            }
+            String[] words = line.split("\\s+", -1);
+            read.put(words[0], Long.parseLong(words[1]) / 1024);
         }
+        if (read.isEmpty()) {
+            return;
+        }
+        long total = read.getOrDefault("MemTotal", 0L);
+        long free = read.getOrDefault("MemFree", 0L);
+        long unused = free + read.getOrDefault("Cached", 0L) + read.getOrDefault("Buffers", 0L);
+        long swap = read.getOrDefault("SwapTotal", 0L);
+        long swapFree = read.getOrDefault("SwapFree", 0L);
+        facts.put("ansible_memfree_mb", free);
+        facts.put("ansible_swaptotal_mb", swap);
+        facts.put("ansible_swapfree_mb", swapFree);
+        facts.put(
+                "ansible_memory_mb",
+                Map.of(
+                        "real", Map.of("total", total, "used", total - free, "free", free),
+                        "nocache", Map.of("used", total - unused, "free", unused),
+                        "swap",
+                                Map.of(
+                                        "total",
+                                        swap,
+                                        "used",
+                                        swap - swapFree,
+                                        "free",
+                                        swapFree,
+                                        "cached",
+                                        read.getOrDefault("SwapCached", 0L))));
     }
 
     /// Where the kernel names no sockets, as on ARM, each processor counts as one, as in Ansible.

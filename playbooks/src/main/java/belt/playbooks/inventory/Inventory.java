@@ -1,5 +1,6 @@
 package belt.playbooks.inventory;
 
+import belt.playbooks.task.Inherited;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -63,6 +64,22 @@ public record Inventory(
         Map<String, Map<String, @Nullable Object>> all = new LinkedHashMap<>(hosts);
         nodes.forEach(node -> all.putIfAbsent(node, Map.of()));
         return new Inventory(all, groups, vars, folder);
+    }
+
+    /// The same with a host in further groups and with further variables; the host and the groups may be new.
+    public Inventory adding(
+            String host, List<String> toGroups, Map<String, @Nullable Object> more) {
+        Map<String, Map<String, @Nullable Object>> allHosts = new LinkedHashMap<>(hosts);
+        allHosts.put(host, Inherited.merged(hosts.getOrDefault(host, Map.of()), more));
+        Map<String, Group> allGroups = new LinkedHashMap<>(groups);
+        for (String name : toGroups) {
+            Group group = groups.getOrDefault(name, Group.empty());
+            var members = new LinkedHashSet<>(group.hosts());
+            members.add(host);
+            allGroups.put(name, new Group(members, group.children(), group.vars()));
+        }
+        allGroups.keySet().removeAll(Set.of("all", ""));
+        return new Inventory(allHosts, allGroups, vars, folder);
     }
 
     /// The nodes of a group and of those below it, in the order in which they name them. Empty if there is no such group.

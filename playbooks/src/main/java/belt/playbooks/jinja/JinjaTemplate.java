@@ -236,7 +236,10 @@ public final class JinjaTemplate {
 
     /// A text holds unless it is empty. So would `false` from `-e`, which nobody means: that is refused.
     public static boolean holds(String condition, Scope scope) {
-        Object value = evaluate(condition, scope);
+        Object value =
+                condition.contains("{{") || condition.contains("{%")
+                        ? ConditionTemplate.value(condition, scope)
+                        : evaluate(condition, scope);
         if (value instanceof String word && word.matches("(?i)false|no|off|0")) {
             throw new JinjaException(
                     PlaybookProblem.NOT_SUPPORTED,

@@ -20,6 +20,7 @@ public interface Lookups {
                     "pipe",
                     "password",
                     "vars",
+                    "varnames",
                     "items",
                     "list",
                     "dict",

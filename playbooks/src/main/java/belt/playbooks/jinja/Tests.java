@@ -30,6 +30,7 @@ final class Tests {
             KNOWN.put(name, new int[] {1, 1});
         }
         KNOWN.put("version", new int[] {1, 2});
+        KNOWN.put("version_compare", new int[] {1, 2});
         for (String name : List.of("match", "search", "regex")) {
             KNOWN.put(name, new int[] {1, 3});
         }
@@ -109,7 +110,7 @@ final class Tests {
             String name, @Nullable Object value, List<@Nullable Object> arguments, int offset) {
         Object other = arguments.getFirst();
         return switch (name) {
-            case "version" ->
+            case "version", "version_compare" ->
                     Versions.compare(
                             String.valueOf(value),
                             arguments.size() == 1 ? "==" : String.valueOf(arguments.getLast()),

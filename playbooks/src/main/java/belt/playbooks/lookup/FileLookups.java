@@ -7,6 +7,7 @@ import belt.playbooks.jinja.JinjaException;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Lookups;
 import belt.playbooks.jinja.Scope;
+import belt.playbooks.python.PythonRegex;
 import belt.playbooks.task.SearchPath;
 import belt.playbooks.task.Task;
 import belt.playbooks.task.Wildcard;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +52,7 @@ public record FileLookups(SearchPath searched, String kind, Map<String, String> 
             Scope scope) {
         return switch (name) {
             case "first_found" -> firstFound(terms, options);
-            case "file", "fileglob", "template", "env", "pipe", "vars", "password" -> {
+            case "file", "fileglob", "template", "env", "pipe", "vars", "varnames", "password" -> {
                 var found = new ArrayList<@Nullable Object>();
                 for (Object term : terms) {
                     found.addAll(one(name, String.valueOf(term), options, scope));
@@ -80,6 +82,7 @@ public record FileLookups(SearchPath searched, String kind, Map<String, String> 
                 yield only(value == null ? options.getOrDefault("default", "") : value);
             }
             case "pipe" -> only(output(term));
+            case "varnames" -> new ArrayList<>(names(term, scope));
             case "password" -> only(PasswordFile.of(book(), term, options).value());
             default -> only(variable(term, options, scope));
         };
@@ -227,5 +230,15 @@ public record FileLookups(SearchPath searched, String kind, Map<String, String> 
             return options.get("default");
         }
         throw new JinjaException(PlaybookProblem.UNDEFINED, -1, "'" + name + "' is undefined");
+    }
+
+    private static List<String> names(String expression, Scope scope) {
+        try {
+            return scope.names().stream()
+                    .filter(PythonRegex.compile(expression).asPredicate())
+                    .toList();
+        } catch (PatternSyntaxException e) {
+            throw missing("varnames: " + expression + " cannot be read: " + e.getDescription());
+        }
     }
 }

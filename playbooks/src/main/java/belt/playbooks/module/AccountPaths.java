@@ -37,7 +37,8 @@ public record AccountPaths(NodeConnection node, Actor actor) {
 
     private static boolean isPathOnNode(Arguments args, String key) {
         return switch (args.task().module()) {
-            case SET_FACT -> false;
+            case SET_FACT, ADD_HOST -> false;
+            case PIP -> key.matches("chdir|requirements|virtualenv|executable");
             case FETCH, SLURP -> key.equals("src");
             case FILE -> key.equals("src") || key.equals("path");
             default ->

@@ -5,6 +5,7 @@ import static belt.core.ShellWords.quote;
 import belt.core.BeltException;
 import belt.core.Sha256;
 import belt.playbooks.task.Arguments;
+import belt.playbooks.task.FileMode;
 import belt.provision.step.Step;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 /// A path on a node as it is now, and the steps that bring it to what a task wants.
 ///
 /// @param kind `none`, `file`, `folder`, `link` or `other`
-/// @param mode its permissions; 0 if the path does not exist
+/// @param mode its permissions; where a new file would be made, for `none` and `link`, the umask of who looked
 /// @param owner account and group, `root:root`
 /// @param detail checksum of a file, target of a link, the topmost folder that is missing for a path that does not exist
 public record NodePath(String path, String kind, int mode, String owner, String detail) {
@@ -43,14 +44,14 @@ public record NodePath(String path, String kind, int mode, String owner, String 
         String script =
                 """
                 for p in %s; do
-                if [ -L "$p" ]; then echo "link 777 - $(readlink "$p")"
+                if [ -L "$p" ]; then echo "link $(umask) - $(readlink "$p")"
                 elif [ -d "$p" ]; then echo "folder $(stat -c '%%a %%U:%%G' "$p")"
                 elif [ -f "$p" ]; then s=$(sha256sum <"$p"); echo "file $(stat -c '%%a %%U:%%G' "$p") ${s%%%% *}"
                 elif [ -e "$p" ]; then echo "other $(stat -c '%%a %%U:%%G' "$p")"
                 else
                     d=$p
                     while [ -n "${d%%/*}" ] && [ ! -d "${d%%/*}" ]; do d=${d%%/*}; done
-                    echo "none 0 - $d"
+                    echo "none $(umask) - $d"
                 fi
                 done
                 """
@@ -106,7 +107,7 @@ public record NodePath(String path, String kind, int mode, String owner, String 
         if (keeps(args)) {
             return ModulePlan.NOTHING;
         }
-        int wanted = wantedMode(args, 0644);
+        int wanted = wantedMode(args, FileMode.NEW_FILE);
         if (is("file") && detail.equals(Sha256.ofText(content))) {
             return rights(args, wanted);
         }
@@ -123,10 +124,21 @@ public record NodePath(String path, String kind, int mode, String owner, String 
 
     /// The permissions that the task wants, or those that it has.
     ///
-    /// @param fresh those of a new path
+    /// @param fresh those of a new path before the umask
     public int wantedMode(Arguments args, int fresh) {
-        int before = is("none") || is("link") ? fresh : mode;
+        int before = present(fresh);
         return args.mode().map(wanted -> wanted.after(before, is("folder"))).orElse(before);
+    }
+
+    /// The permissions that it has, or gets when it is made.
+    public int present(int fresh) {
+        return is("none") || is("link") ? fresh & ~mode : mode;
+    }
+
+    /// The permissions of the folders that a copy makes at this path or above it.
+    public int folderMode(Arguments args) {
+        int fresh = present(FileMode.NEW_FOLDER);
+        return args.mode("directory_mode").map(wanted -> wanted.after(fresh, true)).orElse(fresh);
     }
 
     /// The owner is set after the file is written, to the former one if the task names none. A link is replaced.
@@ -154,7 +166,7 @@ public record NodePath(String path, String kind, int mode, String owner, String 
                                     mode,
                                     owner,
                                     detail)
-                            .made(args, args.folderMode()));
+                            .made(args, folderMode(args)));
         }
         Optional<String> validate = args.find("validate");
         if (validate.isPresent()) {

@@ -1,15 +1,16 @@
 package belt.playbooks.parse;
 
-import belt.core.Nearest;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
 import belt.core.yaml.YamlNode.Scalar;
 import belt.playbooks.PlaybookProblem;
+import belt.playbooks.task.AnsibleArguments;
 import belt.playbooks.task.Keywords;
 import belt.playbooks.task.ModuleArgument;
 import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.TemplateCheck;
 import belt.playbooks.yaml.AnsibleYaml;
+import belt.playbooks.yaml.Mistakes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,8 @@ final class ModuleArguments {
             }
             case Scalar s when module.freeForm() && !s.text().isBlank() ->
                     arguments.put(ModuleKind.FREE_TEXT, s.text());
+            case Scalar s when s.text().matches("\\{\\{[^}]*}}") ->
+                    arguments.put(ModuleKind.MORE, s.text());
             case Scalar s when s.text().contains("=") ->
                     fill(arguments, keyValues(s, module), module);
             case Scalar s when module.required().isEmpty() && !module.freeForm() && s.isNull() -> {}
@@ -46,6 +49,8 @@ final class ModuleArguments {
         }
         if (task.get("args") instanceof Mapping more) {
             fill(arguments, more, module);
+        } else if (task.get("args") instanceof Scalar more && Keywords.isTemplate(more)) {
+            arguments.put(ModuleKind.MORE, more.text());
         } else if (task.get("args") != null) {
             throw task.placeOf("args").wrong(PlaybookProblem.FORM, "args is a mapping");
         }
@@ -56,7 +61,8 @@ final class ModuleArguments {
             requireMeta(task, key, String.valueOf(arguments.get(ModuleKind.FREE_TEXT)));
         }
         for (List<String> group : module.required()) {
-            if (group.stream().noneMatch(arguments::containsKey)) {
+            if (!arguments.containsKey(ModuleKind.MORE)
+                    && group.stream().noneMatch(arguments::containsKey)) {
                 throw task.placeOf(key)
                         .wrong(
                                 PlaybookProblem.FORM,
@@ -115,25 +121,23 @@ final class ModuleArguments {
 
     private static void fill(
             Map<String, @Nullable Object> arguments, Mapping given, ModuleKind module) {
-        for (YamlNode.Pair pair : given.pairs()) {
-            String key = module.canonical(pair.name());
-            ModuleArgument known = module.arguments().get(key);
-            if (known == null && !module.takesAnyName()) {
-                String hint = Nearest.hint(key, module.arguments().keySet());
-                throw given.placeOf(pair.name())
-                        .wrong(
-                                PlaybookProblem.UNKNOWN_KEY,
-                                module.word()
-                                        + " has no argument "
-                                        + pair.name()
-                                        + (hint.isEmpty() ? " in belt" : "; " + hint));
-            }
-            boolean mode =
-                    known != null
-                            && known.type() == ModuleArgument.Type.MODE
-                            && pair.value() instanceof Scalar;
-            arguments.put(key, mode ? mode(pair.value()) : AnsibleYaml.value(pair.value()));
-        }
+        var mistakes = new Mistakes();
+        given.pairs().forEach(pair -> mistakes.in(() -> put(arguments, pair, module)));
+        mistakes.raise();
+    }
+
+    private static void put(
+            Map<String, @Nullable Object> arguments, YamlNode.Pair pair, ModuleKind module) {
+        Object value = AnsibleYaml.value(pair.value());
+        AnsibleArguments.taken(module, pair.name(), value, pair.key().place())
+                .ifPresent(key -> {
+                    ModuleArgument known = module.arguments().get(key);
+                    boolean mode =
+                            known != null
+                                    && known.type() == ModuleArgument.Type.MODE
+                                    && pair.value() instanceof Scalar;
+                    arguments.put(key, mode ? mode(pair.value()) : value);
+                });
     }
 
     /// Ansible reads `mode: 644` without quotes as decimal, which is never intended.

@@ -20,11 +20,9 @@ final class OtherModules {
                     Map.entry("include", "use include_tasks or import_tasks"),
                     Map.entry("yum_repository", "use copy to a file in /etc/yum.repos.d"),
                     Map.entry("deb822_repository", "use copy to a file in /etc/apt/sources.list.d"),
-                    Map.entry("add_host", "choose the machines on the command line"),
                     Map.entry("group_by", "use when, or groups of the inventory"),
                     Map.entry("expect", "give the answers to shell by a pipe"),
-                    Map.entry("docker_container", "use command: docker run, or a service of belt"),
-                    Map.entry("pip", "use command: pip install"));
+                    Map.entry("docker_container", "use command: docker run, or a service of belt"));
 
     /// Those for which there is no advice.
     private static final Set<String> OTHERS =

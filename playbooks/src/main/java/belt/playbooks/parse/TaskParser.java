@@ -14,7 +14,6 @@ import belt.playbooks.task.Task;
 import belt.playbooks.task.TemplateCheck;
 import belt.playbooks.yaml.AnsibleYaml;
 import belt.playbooks.yaml.Mistakes;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +37,6 @@ final class TaskParser {
                     "async",
                     "poll",
                     "args",
-                    "notify",
                     "listen");
 
     /// `loop`, and `with_…` with the lookups that it may name.
@@ -105,8 +103,8 @@ final class TaskParser {
                             () -> loop(task),
                             () -> Keywords.conditions(task, "changed_when"),
                             () -> Keywords.conditions(task, "failed_when"),
-                            () -> retry(task),
-                            () -> async(task),
+                            () -> Keywords.conditions(task, "until"),
+                            () -> timing(task),
                             () -> around.inside(task));
             parts.forEach(mistakes::in);
             mistakes.raise();
@@ -120,15 +118,16 @@ final class TaskParser {
         List<YamlNode.Pair> others =
                 task.pairs().stream().filter(pair -> !pair.name().equals(moduleKey)).toList();
         Keywords.check(new Mapping(task.place(), task.key(), others), KEYS, OTHER_KEYS, "a task");
+        Inherited inside = around.inside(task);
         var control =
                 new Task.Control(
                         Keywords.text(task, "register"),
                         loop(task),
                         Keywords.conditions(task, "changed_when"),
                         Keywords.conditions(task, "failed_when"),
-                        retry(task),
-                        async(task),
-                        Keywords.texts(task, "notify"),
+                        Keywords.conditions(task, "until"),
+                        timing(task),
+                        inside.notifies(),
                         Keywords.texts(task, "listen"));
         var parsed =
                 new Task(
@@ -136,7 +135,7 @@ final class TaskParser {
                         module,
                         ModuleArguments.parse(task, moduleKey, module),
                         control,
-                        around.inside(task),
+                        inside,
                         around,
                         task.place());
         var literals = new Arguments(parsed, literals(parsed.arguments()), false);
@@ -196,25 +195,17 @@ final class TaskParser {
                         "belt has no module " + odd + (hint.isEmpty() ? "" : "; " + hint));
     }
 
-    private static Optional<Task.Retry> retry(Mapping task) {
-        List<String> until = Keywords.conditions(task, "until");
-        if (until.isEmpty()) {
-            return Optional.empty(); // without a condition Ansible ignores the other two as well
+    private static Mapping timing(Mapping task) {
+        Mapping timing =
+                Keywords.only(task, pair -> pair.name().matches("retries|delay|async|poll"));
+        for (YamlNode.Pair pair : timing.pairs()) {
+            if (Keywords.isTemplate(pair.value())) {
+                Keywords.template(timing, pair.name());
+            } else if (task.get(pair.name().matches("retries|delay") ? "until" : "async") != null) {
+                Keywords.number(timing, pair.name(), 0);
+            }
         }
-        // a written number is that of the attempts after the first, the default one that of all
-        int attempts = task.get("retries") == null ? 3 : Keywords.number(task, "retries", 0) + 1;
-        return Optional.of(new Task.Retry(until, attempts, Keywords.number(task, "delay", 5)));
-    }
-
-    /// With `poll: 0` a command continues in the background. Otherwise belt waits, however often Ansible would ask.
-    private static Optional<Task.Async> async(Mapping task) {
-        int seconds = Keywords.number(task, "async", 0);
-        return seconds == 0
-                ? Optional.empty()
-                : Optional.of(
-                        new Task.Async(
-                                Duration.ofSeconds(seconds),
-                                Keywords.number(task, "poll", 15) == 0));
+        return timing;
     }
 
     private static Optional<Task.Loop> loop(Mapping task) {

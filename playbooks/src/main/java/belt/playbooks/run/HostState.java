@@ -121,14 +121,8 @@ final class HostState {
 
     /// Begins a play: drops the previous play's variables and notifications.
     ///
-    /// @param inventory the node's variables from the inventory and the folders beside the playbook
-    /// @param magic variables that only belt sets, such as `groups`
     /// @param environment of belt itself
-    synchronized void begin(
-            Playbook.Play play,
-            Map<String, @Nullable Object> inventory,
-            Map<String, @Nullable Object> magic,
-            Map<String, String> environment) {
+    synchronized void begin(Playbook.Play play, Map<String, String> environment) {
         notified.clear();
         ended = false;
         folder = play.folder();
@@ -137,12 +131,21 @@ final class HostState {
                 List.of(Source.ROLE_DEFAULTS, Source.INVENTORY, Source.PLAY, Source.ROLE_VARS)) {
             of(source).clear();
         }
-        for (Role role : play.roles()) {
-            write(of(Source.ROLE_DEFAULTS), role.defaults());
-            write(of(Source.ROLE_VARS), role.vars());
-        }
-        write(of(Source.INVENTORY), inventory);
+        play.roles().forEach(this::expose);
         write(of(Source.PLAY), play.vars());
+    }
+
+    /// Lets all further tasks of the play see the variables of a role.
+    synchronized void expose(Role role) {
+        write(of(Source.ROLE_DEFAULTS), role.defaults());
+        write(of(Source.ROLE_VARS), role.vars());
+    }
+
+    /// @param inventory the node's variables from the inventory and the folders beside the playbook
+    /// @param magic variables that only belt sets, such as `groups`
+    synchronized void place(
+            Map<String, @Nullable Object> inventory, Map<String, @Nullable Object> magic) {
+        write(of(Source.INVENTORY), inventory);
         of(Source.PARAMS).clear();
         of(Source.PARAMS).putAll(magic);
     }

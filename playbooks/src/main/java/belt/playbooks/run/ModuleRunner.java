@@ -36,6 +36,7 @@ import belt.playbooks.module.system.CronModule;
 import belt.playbooks.module.system.HostModules;
 import belt.playbooks.module.system.MountModule;
 import belt.playbooks.module.system.PackageModules;
+import belt.playbooks.module.system.PipModule;
 import belt.playbooks.module.system.SystemModules;
 import belt.playbooks.module.system.UfwModule;
 import belt.playbooks.task.Arguments;
@@ -51,6 +52,7 @@ import belt.provision.step.Step;
 import belt.provision.system.PackageManager;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -159,6 +161,7 @@ record ModuleRunner(
         return switch (args.task().module()) {
             case APT, DNF, YUM, ZYPPER, APK, PACMAN, PACKAGE ->
                     new PackageModules(args, manager(args)).plan(probe);
+            case PIP -> new PipModule(args).plan();
             case COPY -> files.copy(args, probe);
             case TEMPLATE -> files.template(args, probe, scope);
             case FILE -> files.file(args, probe);
@@ -208,7 +211,7 @@ record ModuleRunner(
             case FAIL -> ControlModules.fail(args);
             case SET_FACT -> ControlModules.setFact(args);
             case PAUSE -> ControlModules.pause(args);
-            case META, INCLUDE_TASKS, INCLUDE_ROLE ->
+            case ADD_HOST, META, INCLUDE_TASKS, INCLUDE_ROLE ->
                     throw new BeltException.Bug(args.task().module().word() + " runs on no node");
         };
     }

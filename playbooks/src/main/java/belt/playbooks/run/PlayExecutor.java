@@ -138,8 +138,12 @@ final class PlayExecutor {
     }
 
     private void onNodes(Task task, List<HostState> hosts) throws InterruptedException {
-        boolean once = task.inherited().runOnce() || task.module() == ModuleKind.PAUSE;
-        int throttle = task.inherited().manner().throttle();
+        Task first = TaskKeywords.known(task, hosts.getFirst(), Map.of());
+        boolean once =
+                first.inherited().runOnce()
+                        || task.module() == ModuleKind.PAUSE
+                        || task.module() == ModuleKind.ADD_HOST;
+        int throttle = first.inherited().manner().throttle();
         each(
                 once ? hosts.subList(0, 1) : hosts,
                 throttle == 0 ? options.parallel() : Math.min(throttle, options.parallel()),
@@ -154,7 +158,7 @@ final class PlayExecutor {
                         }
                     }
                 });
-        endIfTooManyFailed(task, hosts);
+        endIfTooManyFailed(first, hosts);
     }
 
     /// With `any_errors_fatal`, `run_once` or more failures than `max_fail_percentage` allows, a failure that nothing
@@ -353,12 +357,7 @@ final class PlayExecutor {
 
     private List<Entry> entries(Task task, Included included, TaskListParser lists) {
         Inherited inside = task.around().with(included.vars());
-        if (task.arguments().get("apply") instanceof Map<?, ?>) {
-            throw task.place()
-                    .wrong(
-                            PlaybookProblem.NOT_SUPPORTED,
-                            "apply of an include is not supported by belt: use a block");
-        }
+
         if (task.module() == ModuleKind.INCLUDE_TASKS) {
             return lists.file(included.name(), inside, task.place());
         }

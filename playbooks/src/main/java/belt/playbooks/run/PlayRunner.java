@@ -168,8 +168,9 @@ public final class PlayRunner {
         delegates.forEach(node -> reachable.put(node.target().node(), node));
         hosts.forEach((name, host) -> reachable.put(name, host.connection()));
         var delegation = new Delegation(reachable, all);
+        var added = new AddedHosts(inventory, all, options.extraVars());
         for (Playbook.Play play : playbook.plays()) {
-            if (!run(play, hosts, delegation, inventory, options, onEvent)) {
+            if (!run(play, hosts, delegation, added, options, onEvent)) {
                 break;
             }
         }
@@ -188,22 +189,47 @@ public final class PlayRunner {
             Playbook.Play play,
             Map<String, HostState> hosts,
             Delegation delegation,
-            Inventory inventory,
+            AddedHosts added,
             Options options,
             Consumer<TaskEvent> onEvent)
             throws InterruptedException {
         Map<String, HostState> all = delegation.hosts();
+        List<HostState> named = named(play, hosts, added.inventory());
+        List<HostState> matching = named.stream().filter(host -> host.failure().isEmpty()).toList();
+        all.values().forEach(host -> host.begin(play, options.environment()));
+        Runnable place = () -> place(play, named, all, added.inventory(), options);
+        place.run();
+        added.onChange(place);
+        var tasks = new TaskRunner(play, delegation, added, options, onEvent);
+        for (List<HostState> batch : play.batches().of(matching)) {
+            new PlayExecutor(play, batch, tasks, options).run();
+            if (batch.stream().allMatch(host -> host.failure().isPresent())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Those of the chosen nodes that a play is for.
+    static List<HostState> named(
+            Playbook.Play play, Map<String, HostState> hosts, Inventory inventory) {
         Stream<String> here =
                 play.hosts().namesOperator() ? Stream.of(HostPattern.LOCALHOST) : Stream.empty();
-        List<HostState> named =
-                Stream.concat(here, play.hosts().matching(inventory).stream())
-                        .distinct()
-                        .flatMap(name -> Optional.ofNullable(hosts.get(name)).stream())
-                        .filter(host ->
-                                play.hosts().namesOperator()
-                                        || !(host.connection() instanceof LocalNode))
-                        .toList();
-        List<HostState> matching = named.stream().filter(host -> host.failure().isEmpty()).toList();
+        return Stream.concat(here, play.hosts().matching(inventory).stream())
+                .distinct()
+                .flatMap(name -> Optional.ofNullable(hosts.get(name)).stream())
+                .filter(host ->
+                        play.hosts().namesOperator() || !(host.connection() instanceof LocalNode))
+                .toList();
+    }
+
+    /// Gives each host the variables that follow from its place in the inventory.
+    static void place(
+            Playbook.Play play,
+            List<HostState> named,
+            Map<String, HostState> all,
+            Inventory inventory,
+            Options options) {
         var folders = new ArrayList<Path>();
         inventory.folder().ifPresent(folders::add);
         if (!folders.contains(play.folder())) {
@@ -214,16 +240,8 @@ public final class PlayRunner {
         for (HostState host : all.values()) {
             Map<String, @Nullable Object> magic = new LinkedHashMap<>(common);
             magic.put("group_names", inventory.groupsOf(host.node()).stream().sorted().toList());
-            host.begin(play, folderVars.of(host.node(), inventory), magic, options.environment());
+            host.place(folderVars.of(host.node(), inventory), magic);
         }
-        var tasks = new TaskRunner(play, delegation, options, onEvent);
-        for (List<HostState> batch : play.batches().of(matching)) {
-            new PlayExecutor(play, batch, tasks, options).run();
-            if (batch.stream().allMatch(host -> host.failure().isPresent())) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private static Map<String, Object> magic(

@@ -3,7 +3,9 @@ package belt.playbooks.run;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
+import belt.playbooks.task.AnsibleArguments;
 import belt.playbooks.task.ModuleArgument;
+import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.Task;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -31,7 +33,9 @@ final class TaskArguments {
                                             && !task.module().takesAnyName()
                                     ? JinjaTemplate.ofText(text).value(scope)
                                     : host.fill(written, scope);
-                    if (value instanceof Long bits
+                    if (name.equals(ModuleKind.MORE)) {
+                        more(task, value, values);
+                    } else if (value instanceof Long bits
                             && isMode(task, name)
                             && VARIABLE.matcher(String.valueOf(written)).matches()) {
                         values.put(name, octal(task, name, bits));
@@ -70,5 +74,21 @@ final class TaskArguments {
             }
         }
         return kept;
+    }
+
+    /// Adds those of `args: "{{ … }}"`, which lose against the written ones.
+    private static void more(
+            Task task, @Nullable Object given, Map<String, @Nullable Object> values) {
+        if (!(withoutOmitted(given) instanceof Map<?, ?> more)) {
+            throw task.place().wrong(PlaybookProblem.FORM, "args is no mapping");
+        }
+        more.forEach((key, value) ->
+                AnsibleArguments.taken(task.module(), String.valueOf(key), value, task.place())
+                        .ifPresent(name ->
+                                values.putIfAbsent(
+                                        name,
+                                        value instanceof Long bits && isMode(task, name)
+                                                ? octal(task, name, bits)
+                                                : value)));
     }
 }

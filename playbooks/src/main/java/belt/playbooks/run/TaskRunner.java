@@ -34,16 +34,19 @@ final class TaskRunner {
 
     private final Playbook.Play play;
     private final Delegation delegation;
+    private final AddedHosts added;
     private final PlayRunner.Options options;
     private final Consumer<TaskEvent> onEvent;
 
     TaskRunner(
             Playbook.Play play,
             Delegation delegation,
+            AddedHosts added,
             PlayRunner.Options options,
             Consumer<TaskEvent> onEvent) {
         this.play = play;
         this.delegation = delegation;
+        this.added = added;
         this.options = options;
         this.onEvent = onEvent;
     }
@@ -51,7 +54,8 @@ final class TaskRunner {
     /// @param told the nodes that get its result: this one, or all of them for `run_once`
     /// @return whether it changed something
     /// @throws BeltException if the task failed
-    boolean run(Task task, HostState host, List<HostState> told) throws InterruptedException {
+    boolean run(Task written, HostState host, List<HostState> told) throws InterruptedException {
+        Task task = TaskKeywords.known(written, host, Map.of());
         var results = new ArrayList<TaskResult>();
         List<Map<String, @Nullable Object>> items;
         try {
@@ -66,10 +70,12 @@ final class TaskRunner {
         }
         for (Map<String, @Nullable Object> item : items) {
             options.stop().check();
-            TaskResult done = one(task, host, item);
+            Task now = item.isEmpty() ? task : TaskKeywords.known(written, host, item);
+            TaskResult done = one(now, host, item);
             task.control().loop().ifPresent(loop -> done.values().putAll(loop.registered(item)));
-            tell(task, host, item, done);
+            tell(now, host, item, done);
             keepFacts(task, done, told);
+            task = now.inherited().hides() ? now : task; // a failure shows the lines of all items
             results.add(done);
         }
         TaskResult whole =
@@ -93,7 +99,7 @@ final class TaskRunner {
 
     private void tell(
             Task task, HostState host, Map<String, @Nullable Object> item, TaskResult done) {
-        boolean hidden = task.inherited().noLog();
+        boolean hidden = task.inherited().hides();
         String label = hidden || item.isEmpty() ? "" : new Items(task, host).label(item);
         List<String> lines =
                 hidden && !done.lines().isEmpty() ? List.of("hidden by no_log") : done.lines();
@@ -136,7 +142,7 @@ final class TaskRunner {
 
     private static BeltException failed(Task task, HostState host, TaskResult done) {
         String detail =
-                task.inherited().noLog() ? "hidden by no_log" : String.join("\n", done.lines());
+                task.inherited().hides() ? "hidden by no_log" : String.join("\n", done.lines());
         return new BeltException.OperationFailed(
                         PlaybookProblem.TASK_FAILED,
                         host.node() + ": task '" + task.name() + "' failed at " + task.place())
@@ -152,7 +158,8 @@ final class TaskRunner {
                     return TaskResult.skipped("when: " + condition);
                 }
             }
-            return ignoredIfWanted(task, attempts(task, host, item, scope));
+            return ignoredIfWanted(
+                    task, attempts(TaskKeywords.require(task, host, item), host, item, scope));
         } catch (JinjaException e) {
             if (checks(task) && e.problem() == PlaybookProblem.UNDEFINED) {
                 return TaskResult.skipped("not known before it runs: " + e.getMessage());
@@ -229,6 +236,9 @@ final class TaskRunner {
                             Optional.ofNullable(here).map(LocalNode::folder),
                             Arguments.ROOT);
             arguments.check();
+            if (task.module() == ModuleKind.ADD_HOST) {
+                return added.add(arguments);
+            }
             if (task.module() == ModuleKind.ASYNC_STATUS) {
                 Optional<TaskResult> known = host.job(arguments);
                 if (known.isPresent()) {

@@ -4,10 +4,10 @@ import belt.core.BeltException;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.PythonLiteral;
+import belt.playbooks.yaml.Mistakes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -93,17 +93,11 @@ public record Arguments(
         Object value = values.get(key);
         return switch (value) {
             case null -> Optional.empty();
-            case Boolean b -> Optional.of(b);
-            default -> {
-                String word = value.toString().toLowerCase(Locale.ROOT);
-                if (List.of("yes", "true", "on", "1").contains(word)) {
-                    yield Optional.of(true);
-                }
-                if (List.of("no", "false", "off", "0").contains(word)) {
-                    yield Optional.of(false);
-                }
-                throw wrong(key, "is '" + value + "', yes or no is needed");
-            }
+            default ->
+                    Optional.of(
+                            Keywords.truth(value)
+                                    .orElseThrow(() ->
+                                            wrong(key, "is '" + value + "', yes or no is needed")));
         };
     }
 
@@ -149,6 +143,13 @@ public record Arguments(
         String word = find(key).orElse(otherwise);
         List<String> known =
                 Objects.requireNonNull(task.module().arguments().get(key), key).words();
+        if (values.get(key) instanceof Boolean given) { // YAML has read yes, no, on or off
+            word =
+                    known.stream()
+                            .filter(each -> Keywords.truth(each).equals(Optional.of(given)))
+                            .findFirst()
+                            .orElse(word);
+        }
         if (!known.contains(word)) {
             throw task.place()
                     .wrong(
@@ -166,32 +167,29 @@ public record Arguments(
 
     /// Checks every given value on its own, before the module begins.
     ///
-    /// @throws BeltException.InvalidInput for the first that the module does not take
+    /// @throws BeltException.InvalidInput with all that the module does not take
     public void check() {
+        var mistakes = new Mistakes();
         for (String key : values.keySet()) {
             ModuleArgument argument = task.module().arguments().get(key);
             if (argument == null || values.get(key) == null) {
                 continue; // of a module that takes any name, or not given
             }
-            switch (argument.type()) {
-                case ANY -> {}
-                case FLAG -> flag(key);
-                case NUMBER -> number(key, 0);
-                case MODE -> mode(key);
-                case WORD -> choice(key, "");
-            }
+            mistakes.in(() -> {
+                switch (argument.type()) {
+                    case ANY -> {}
+                    case FLAG -> flag(key);
+                    case NUMBER -> number(key, 0);
+                    case MODE -> mode(key);
+                    case WORD -> choice(key, "");
+                }
+            });
         }
+        mistakes.raise();
     }
 
     public BeltException wrong(String key, String what) {
         return task.place()
                 .wrong(PlaybookProblem.FORM, task.module().word() + ": " + key + " " + what);
-    }
-
-    /// The permissions of the folders that a copy makes.
-    public int folderMode() {
-        return mode("directory_mode")
-                .map(wanted -> wanted.after(FileMode.NEW_FOLDER, true))
-                .orElse(FileMode.NEW_FOLDER);
     }
 }

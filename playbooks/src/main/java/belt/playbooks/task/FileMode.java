@@ -18,8 +18,8 @@ public record FileMode(int octal, List<Change> changes) {
     private static final Pattern CHANGE =
             Pattern.compile("([ugoa]*)((?:[-+=][rwxXst]*|[-+=][ugo])+)");
     private static final Pattern OPERATION = Pattern.compile("([-+=])([rwxXst]*|[ugo])");
-    public static final int NEW_FILE = 0644;
-    public static final int NEW_FOLDER = 0755;
+    public static final int NEW_FILE = 0666; // both before the umask
+    public static final int NEW_FOLDER = 0777;
     private static final int ALL = 07777;
     private static final int UMASK =
             022; // root's on the nodes; it counts where nobody is named, as in `+w`
@@ -60,7 +60,7 @@ public record FileMode(int octal, List<Change> changes) {
         boolean known = file.getFileSystem().supportedFileAttributeViews().contains("unix");
         return known && Files.getAttribute(file, "unix:mode") instanceof Integer mode
                 ? mode & ALL
-                : NEW_FILE;
+                : NEW_FILE & ~UMASK;
     }
 
     /// The permissions of a path that had others before.

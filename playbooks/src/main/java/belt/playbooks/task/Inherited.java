@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// @param noLog whether its output is hidden
 /// @param checkMode whether it only checks, or always acts; empty as the whole run
 /// @param manner what it shows, and how many nodes it takes at once
+/// @param notifies the handlers of the innermost `notify`
+/// @param templates the keys whose values a template gives, by name: until [#rendered], those around them hold
 public record Inherited(
         Path playbookFolder,
         Path folder,
@@ -49,7 +51,23 @@ public record Inherited(
         Optional<String> delegateTo,
         boolean noLog,
         Optional<Boolean> checkMode,
-        Manner manner) {
+        Manner manner,
+        List<String> notifies,
+        Map<String, YamlNode.Pair> templates) {
+    /// The keys with a flag, a number or a word, which are read again once their template is rendered.
+    private static final Set<String> PLAIN =
+            Set.of(
+                    "become",
+                    "become_method",
+                    "connection",
+                    "ignore_errors",
+                    "any_errors_fatal",
+                    "run_once",
+                    "no_log",
+                    "check_mode",
+                    "diff",
+                    "throttle");
+
     /// The keys that {@link #inside} reads.
     public static final Set<String> KEYS =
             Set.of(
@@ -69,6 +87,7 @@ public record Inherited(
                     "check_mode",
                     "remote_user",
                     "diff",
+                    "notify",
                     "throttle");
 
     private static final Set<String> CONNECTIONS =
@@ -106,11 +125,39 @@ public record Inherited(
                 Optional.empty(),
                 false,
                 Optional.empty(),
-                new Manner(Optional.empty(), 0));
+                new Manner(Optional.empty(), 0),
+                List.of(),
+                Map.of());
     }
 
     /// Adds the keys of a play, a block, an import, a role or a task.
     public Inherited inside(Mapping of) {
+        Map<String, YamlNode.Pair> open = new LinkedHashMap<>(templates);
+        for (YamlNode.Pair pair : of.pairs()) {
+            open.remove(pair.name());
+            if (PLAIN.contains(pair.name()) && Keywords.isTemplate(pair.value())) {
+                Keywords.template(of, pair.name());
+                open.put(pair.name(), pair);
+            }
+        }
+        return inside(Keywords.only(of, pair -> !pair.equals(open.get(pair.name()))), open);
+    }
+
+    /// The same with the value that the template of a key gave.
+    ///
+    /// @param value a mapping with that key; an empty one to keep what holds around it
+    public Inherited rendered(String key, Mapping value) {
+        Map<String, YamlNode.Pair> open = new LinkedHashMap<>(templates);
+        open.remove(key);
+        return inside(value, open);
+    }
+
+    /// Whether its output is hidden, or may be meant to.
+    public boolean hides() {
+        return noLog || templates.containsKey("no_log");
+    }
+
+    private Inherited inside(Mapping of, Map<String, YamlNode.Pair> open) {
         Optional<String> method = Keywords.text(of, "become_method");
         if (method.isPresent() && !method.get().equals("sudo")) {
             throw of.placeOf("become_method")
@@ -145,7 +192,9 @@ public record Inherited(
                         of.get("diff") == null
                                 ? manner.diff()
                                 : Optional.of(Keywords.flag(of, "diff", false)),
-                        Keywords.number(of, "throttle", manner.throttle())));
+                        Keywords.number(of, "throttle", manner.throttle())),
+                of.get("notify") == null ? notifies : Keywords.texts(of, "notify"),
+                open);
     }
 
     /// Whether `connection` says that the tasks run on the operator's machine.
@@ -168,12 +217,7 @@ public record Inherited(
     private static List<String> tags(Mapping of) {
         var tags = new ArrayList<String>();
         for (String text : Keywords.texts(of, "tags")) {
-            if (text.contains("{")) {
-                throw of.placeOf("tags")
-                        .wrong(
-                                PlaybookProblem.NOT_SUPPORTED,
-                                "a template as a tag is not supported by belt");
-            }
+
             tags.addAll(List.of(text.strip().split("\\s*,\\s*")));
         }
         return tags;
@@ -247,7 +291,9 @@ public record Inherited(
                 delegateTo,
                 noLog,
                 checkMode,
-                manner);
+                manner,
+                notifies,
+                templates);
     }
 
     /// Whether the task is chosen by `--tags` and `--skip-tags`, by Ansible's rules for `always`, `never`, `tagged`,

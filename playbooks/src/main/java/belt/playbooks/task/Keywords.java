@@ -12,9 +12,11 @@ import belt.playbooks.yaml.AnsibleYaml;
 import belt.playbooks.yaml.Mistakes;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the keys of plays, blocks and tasks, and says where a value has the wrong form.
@@ -55,10 +57,44 @@ public final class Keywords {
         if (yaml == null) {
             return otherwise;
         }
-        if (yaml instanceof Scalar && AnsibleYaml.value(yaml) instanceof Boolean value) {
-            return value;
-        }
-        throw yaml.place().wrong(PlaybookProblem.FORM, key + " is yes or no");
+        return truth(AnsibleYaml.value(yaml))
+                .orElseThrow(() -> yaml.place().wrong(PlaybookProblem.FORM, key + " is yes or no"));
+    }
+
+    /// What Ansible takes for yes or no; empty for all else.
+    public static Optional<Boolean> truth(@Nullable Object value) {
+        String word = String.valueOf(value).strip().toLowerCase(Locale.ROOT);
+        return switch (word) {
+            case "yes", "y", "true", "t", "on", "1" -> Optional.of(true);
+            case "no", "n", "false", "f", "off", "0" -> Optional.of(false);
+            default -> Optional.empty();
+        };
+    }
+
+    /// Whether a text in it has a template.
+    public static boolean isTemplate(@Nullable YamlNode yaml) {
+        return switch (yaml) {
+            case null -> false;
+            case Scalar one -> one.text().contains("{{") || one.text().contains("{%");
+            case Sequence list -> list.items().stream().anyMatch(Keywords::isTemplate);
+            case Mapping mapping ->
+                    mapping.pairs().stream().anyMatch(pair -> isTemplate(pair.value()));
+        };
+    }
+
+    /// The same with some of its keys.
+    public static Mapping only(Mapping of, Predicate<YamlNode.Pair> wanted) {
+        return new Mapping(of.place(), of.key(), of.pairs().stream().filter(wanted).toList());
+    }
+
+    /// What a template gave, in its place.
+    public static YamlNode given(Scalar template, @Nullable Object value) {
+        return value instanceof List<?> list
+                ? new Sequence(
+                        template.place(),
+                        template.key(),
+                        list.stream().map(each -> given(template, each)).toList())
+                : template.quoted(JinjaTemplate.text(value));
     }
 
     public static int number(Mapping of, String key, int otherwise) {
@@ -108,10 +144,8 @@ public final class Keywords {
     private static String condition(YamlNode one, String key) {
         String text = text(one, key);
         if (text.contains("{{") || text.contains("{%")) {
-            throw one.place()
-                    .wrong(
-                            PlaybookProblem.FORM,
-                            key + " is an expression already: leave the {{ }} out");
+            TemplateCheck.all(text, one.place());
+            return text;
         }
         if (one instanceof YamlNode.Scalar && AnsibleYaml.value(one) instanceof Boolean given) {
             return given.toString(); // yes, no, on and off are no words of Jinja

@@ -7,6 +7,8 @@ import java.util.List;
 /// @param words the valid values of a `WORD`; empty otherwise
 public record ModuleArgument(String name, Type type, List<String> words) {
     static final String PACKAGE_STATES = "state=present|installed|latest|absent|removed";
+    static final String RPM_OPTIONS =
+            " enablerepo disablerepo disable_gpg_check:flag allow_downgrade:flag";
     static final String SERVICE_STATES = "state=started|stopped|restarted|reloaded";
 
     public enum Type {

@@ -1,5 +1,6 @@
 package belt.playbooks.task;
 
+import java.net.URI;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -16,17 +17,24 @@ public enum ModuleKind {
             "name|update_cache|cache_valid_time|upgrade|autoremove",
             "name state=present|latest|absent update_cache:flag cache_valid_time:number"
                     + " upgrade=no|yes|safe|full|dist purge:flag autoremove:flag install_recommends:flag"
-                    + " force_apt_get:flag lock_timeout:number"),
+                    + " force_apt_get:flag lock_timeout:number default_release allow_downgrade:flag"
+                    + " allow_unauthenticated:flag allow_change_held_packages:flag"),
     DNF(
             "dnf",
             false,
             "name|update_cache",
-            "name " + ModuleArgument.PACKAGE_STATES + " update_cache:flag"),
+            "name "
+                    + ModuleArgument.PACKAGE_STATES
+                    + " update_cache:flag"
+                    + ModuleArgument.RPM_OPTIONS),
     YUM(
             "yum",
             false,
             "name|update_cache",
-            "name " + ModuleArgument.PACKAGE_STATES + " update_cache:flag"),
+            "name "
+                    + ModuleArgument.PACKAGE_STATES
+                    + " update_cache:flag"
+                    + ModuleArgument.RPM_OPTIONS),
     ZYPPER("zypper", false, "name", "name " + ModuleArgument.PACKAGE_STATES + " update_cache:flag"),
     APK(
             "apk",
@@ -38,7 +46,21 @@ public enum ModuleKind {
             false,
             "name|update_cache|upgrade",
             "name " + ModuleArgument.PACKAGE_STATES + " update_cache:flag upgrade:flag"),
-    PACKAGE("package", false, "name", "name " + ModuleArgument.PACKAGE_STATES),
+    PACKAGE(
+            "package",
+            false,
+            "name",
+            "name "
+                    + ModuleArgument.PACKAGE_STATES
+                    + ModuleArgument.RPM_OPTIONS
+                    + " update_cache:flag cache_valid_time:number purge:flag autoremove:flag install_recommends:flag"
+                    + " default_release lock_timeout:number"),
+    PIP(
+            "pip",
+            false,
+            "name|requirements",
+            "name version requirements state=present|absent|latest|forcereinstall executable extra_args chdir"
+                    + " virtualenv virtualenv_command virtualenv_python virtualenv_site_packages:flag"),
     COPY(
             "copy",
             false,
@@ -55,7 +77,7 @@ public enum ModuleKind {
             false,
             "path",
             "path state=file|directory|absent|link|touch mode:mode src owner group recurse:flag force:flag"
-                    + " access_time=preserve|now modification_time=preserve|now"),
+                    + " follow:flag access_time=preserve|now modification_time=preserve|now"),
     LINEINFILE(
             "lineinfile",
             false,
@@ -78,8 +100,10 @@ public enum ModuleKind {
     SERVICE(
             "service",
             false,
-            "name state|enabled",
-            "name " + ModuleArgument.SERVICE_STATES + " enabled:flag"),
+            "name|daemon_reload state|enabled|masked|daemon_reload",
+            "name "
+                    + ModuleArgument.SERVICE_STATES
+                    + " enabled:flag masked:flag daemon_reload:flag pattern runlevel sleep arguments"),
     SYSTEMD(
             "systemd",
             false,
@@ -150,7 +174,7 @@ public enum ModuleKind {
             "unarchive",
             false,
             "src dest",
-            "src dest remote_src:flag creates exclude extra_opts mode:mode owner group"),
+            "src dest remote_src:flag copy:flag creates exclude extra_opts mode:mode owner group"),
     URI(
             "uri",
             false,
@@ -169,6 +193,7 @@ public enum ModuleKind {
     FAIL("fail", false, "", "msg"),
     PAUSE("pause", false, "", "seconds:number minutes:number prompt"),
     SET_FACT("set_fact", false, "", ""),
+    ADD_HOST("add_host", false, "name", "name groups"),
     PING("ping", false, "", "data"),
     SETUP("setup", false, "", "gather_subset gather_timeout:number filter"),
     FETCH(
@@ -215,15 +240,18 @@ public enum ModuleKind {
     ASYNC_STATUS("async_status", false, "jid", "jid mode=status|cleanup"),
     INCLUDE_VARS("include_vars", true, "cmd|file|dir", "cmd file dir name"),
     META("meta", true, "", "cmd"),
-    INCLUDE_TASKS("include_tasks", true, "", "cmd file apply"),
+    INCLUDE_TASKS("include_tasks", true, "", "cmd file"),
     INCLUDE_ROLE(
             "include_role",
             false,
             "name",
-            "name tasks_from vars_from defaults_from handlers_from apply public");
+            "name tasks_from vars_from defaults_from handlers_from public:flag");
 
     /// The key of a free-text argument.
     public static final String FREE_TEXT = "cmd";
+
+    /// The key of a template that gives further arguments.
+    public static final String MORE = "args:";
 
     private final String word;
     private final boolean freeForm;
@@ -282,6 +310,8 @@ public enum ModuleKind {
                     FAIL,
                     PAUSE,
                     SET_FACT,
+                    ADD_HOST,
+                    PIP,
                     PING,
                     SETUP,
                     FETCH,
@@ -306,7 +336,15 @@ public enum ModuleKind {
     /// Whether it works on the node. The wait for a connection logs in by itself.
     public boolean needsLogin() {
         return switch (this) {
-            case DEBUG, ASSERT, FAIL, PAUSE, SET_FACT, INCLUDE_VARS, WAIT_FOR_CONNECTION -> false;
+            case DEBUG,
+                    ASSERT,
+                    FAIL,
+                    PAUSE,
+                    SET_FACT,
+                    ADD_HOST,
+                    INCLUDE_VARS,
+                    WAIT_FOR_CONNECTION ->
+                    false;
             default -> true;
         };
     }
@@ -331,74 +369,12 @@ public enum ModuleKind {
 
     /// Whether its arguments are variables, with any name.
     public boolean takesAnyName() {
-        return this == SET_FACT;
+        return this == SET_FACT || this == ADD_HOST;
     }
 
     /// The arguments that it takes, by name.
     public Map<String, ModuleArgument> arguments() {
         return ARGUMENTS.getOrDefault(this, Map.of());
-    }
-
-    /// Resolves Ansible's aliases of an argument.
-    public String canonical(String key) {
-        return switch (this) {
-            case APT, DNF, YUM, ZYPPER, APK, PACMAN, PACKAGE ->
-                    switch (key) {
-                        case "pkg", "package" -> "name";
-                        case "update-cache", "refresh", "expire-cache" -> "update_cache";
-                        case "install-recommends" -> "install_recommends";
-                        default -> key;
-                    };
-            case FILE -> key.equals("dest") ? "path" : key;
-            case SYSCTL -> key.equals("key") ? "name" : key.equals("val") ? "value" : key;
-            case SYSTEMD ->
-                    switch (key) {
-                        case "unit", "service" -> "name";
-                        case "daemon-reload" -> "daemon_reload";
-                        default -> key;
-                    };
-            case SLURP -> key.equals("path") ? "src" : key;
-            case FIND ->
-                    switch (key) {
-                        case "path", "name" -> "paths";
-                        case "pattern" -> "patterns";
-                        case "exclude" -> "excludes";
-                        default -> key;
-                    };
-            case APT_REPOSITORY -> key.equals("update-cache") ? "update_cache" : key;
-            case UFW ->
-                    switch (key) {
-                        case "policy" -> "default";
-                        case "port" -> "to_port";
-                        case "from", "src" -> "from_ip";
-                        case "to", "dest" -> "to_ip";
-                        case "protocol" -> "proto";
-                        case "app" -> "name";
-                        case "if" -> "interface";
-                        case "if_in" -> "interface_in";
-                        case "if_out" -> "interface_out";
-                        default -> key;
-                    };
-            case LINEINFILE, REPLACE ->
-                    switch (key) {
-                        case "dest", "destfile", "name" -> "path";
-                        case "regex" -> "regexp";
-                        default -> key;
-                    };
-            case BLOCKINFILE ->
-                    switch (key) {
-                        case "dest", "destfile", "name" -> "path";
-                        case "content" -> "block";
-                        default -> key;
-                    };
-            case INI_FILE -> key.equals("dest") ? "path" : key;
-            case STAT -> key.equals("dest") || key.equals("name") ? "path" : key;
-            case MOUNT -> key.equals("name") ? "path" : key;
-            case ASSERT -> key.equals("msg") ? "fail_msg" : key;
-            case USER -> key.equals("createhome") ? "create_home" : key;
-            case INCLUDE_ROLE -> key.equals("role") ? "name" : key;
-            default -> key;
-        };
     }
 
     private static final Map<String, String> COLLECTIONS =

@@ -2,6 +2,7 @@ package belt.playbooks.task;
 
 import belt.core.BeltException;
 import belt.core.yaml.Place;
+import belt.core.yaml.YamlNode.Mapping;
 import belt.playbooks.PlaybookProblem;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -33,8 +34,8 @@ public record Task(
     /// @param loop its items; empty to run once
     /// @param changedWhen whether its result counts as a change
     /// @param failedWhen whether its result counts as a failure; empty to leave it to the module
-    /// @param retry how often it is tried; empty for once
-    /// @param async how long its command may take, and whether belt waits; empty for the usual time
+    /// @param until expressions that end its attempts once all hold; empty for one attempt
+    /// @param timing its keys `retries`, `delay`, `async` and `poll`, which may be templates
     /// @param notifies the handlers to run at the play's end if it changes something
     /// @param listen for a handler: other names by which it is notified
     public record Control(
@@ -42,8 +43,8 @@ public record Task(
             Optional<Loop> loop,
             List<String> changedWhen,
             List<String> failedWhen,
-            Optional<Retry> retry,
-            Optional<Async> async,
+            List<String> until,
+            Mapping timing,
             List<String> notifies,
             List<String> listen) {
         public Control {
@@ -51,6 +52,30 @@ public record Task(
             listen = List.copyOf(listen);
             changedWhen = List.copyOf(changedWhen);
             failedWhen = List.copyOf(failedWhen);
+        }
+
+        /// How often it is tried; empty for once. Without a condition Ansible ignores `retries` and `delay`.
+        public Optional<Retry> retry() {
+            if (until.isEmpty()) {
+                return Optional.empty();
+            }
+            // a written number is that of the attempts after the first, the default one that of all
+            return Optional.of(new Retry(until, number("retries", 2) + 1, number("delay", 5)));
+        }
+
+        /// Empty for the usual time. With `poll: 0` a command continues in the background. Otherwise belt waits, however
+        /// often Ansible would ask.
+        public Optional<Async> async() {
+            int seconds = number("async", 0);
+            return seconds == 0
+                    ? Optional.empty()
+                    : Optional.of(new Async(Duration.ofSeconds(seconds), number("poll", 15) == 0));
+        }
+
+        private int number(String key, int otherwise) {
+            return Keywords.isTemplate(timing.get(key))
+                    ? otherwise
+                    : Keywords.number(timing, key, otherwise);
         }
     }
 
@@ -84,6 +109,21 @@ public record Task(
     /// @param attempts how often it is tried
     /// @param delaySeconds between two attempts
     public record Retry(List<String> until, int attempts, int delaySeconds) {}
+
+    /// The same with other values for keys that are templates.
+    public Task with(Inherited keys, Mapping timing) {
+        var timed =
+                new Control(
+                        control.register(),
+                        control.loop(),
+                        control.changedWhen(),
+                        control.failedWhen(),
+                        control.until(),
+                        timing,
+                        control.notifies(),
+                        control.listen());
+        return new Task(name, module, arguments, timed, keys, around, place);
+    }
 
     public boolean detached() {
         return control.async().filter(Async::detached).isPresent();

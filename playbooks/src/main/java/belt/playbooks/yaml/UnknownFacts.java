@@ -32,7 +32,6 @@ final class UnknownFacts {
                     "local",
                     "locally_reachable_ips",
                     "lvm",
-                    "memory_mb",
                     "proc_cmdline",
                     "product_serial",
                     "product_uuid",

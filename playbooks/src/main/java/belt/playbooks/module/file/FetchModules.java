@@ -71,7 +71,7 @@ public final class FetchModules {
                             fi
                             if [ "$code" != 304 ] && ! cmp -s "$t" "$d"; then
                                 if [ -f "$d" ]; then chmod "$(stat -c %%a "$d")" "$t"; chown "$(stat -c %%u:%%g "$d")" "$t"
-                                else chmod 644 "$t"; fi
+                                else chmod =rw "$t"; fi
                                 mv "$t" "$d"
                                 changed=yes
                             fi
@@ -105,7 +105,7 @@ public final class FetchModules {
             throws InterruptedException {
         String src = args.require("src");
         String dest = args.path("dest");
-        boolean there = args.flag("remote_src").orElse(false);
+        boolean there = args.flag("remote_src").orElse(!args.flag("copy").orElse(true));
         boolean address = src.contains("://");
         requireTar(args.task(), src);
         Optional<String> creates = args.find("creates");

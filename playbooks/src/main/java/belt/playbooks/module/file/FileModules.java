@@ -128,6 +128,14 @@ public record FileModules(SearchPath searched) {
         if (recurse && !state.equals("directory")) {
             throw args.wrong("recurse", "needs state: directory");
         }
+        if (!args.flag("follow").orElse(true)
+                && !state.matches("absent|link")
+                && NodePath.look(path, probe).is("link")) {
+            if (args.find("state").isPresent() || recurse) {
+                throw args.wrong("path", "is a link: " + path);
+            }
+            return new ModulePlan.Steps(ownerOfLink(args, path, probe));
+        }
         return switch (state) {
             case "absent" ->
                     NodePath.look(path, probe).is("none") ? ModulePlan.NOTHING : remove(args, path);
@@ -154,7 +162,10 @@ public record FileModules(SearchPath searched) {
         String whole =
                 target.startsWith("/") ? target : there.path().replaceFirst("[^/]*$", "") + target;
         List<Step> rights = List.of();
-        if (Stream.of("mode", "owner", "group").anyMatch(key -> args.find(key).isPresent())) {
+        if (!args.flag("follow").orElse(true)) {
+            rights = ownerOfLink(args, there.path(), probe);
+        } else if (Stream.of("mode", "owner", "group")
+                .anyMatch(key -> args.find(key).isPresent())) {
             NodePath end = NodePath.follow(whole, probe);
             rights = end.is("none") ? rights : end.rights(args, end.wantedMode(args, 0)).steps();
         }
@@ -181,6 +192,29 @@ public record FileModules(SearchPath searched) {
         return new ModulePlan.Prepared(
                 args.flag("force").orElse(false) ? List.of() : List.of(exists),
                 new ModulePlan.Steps(rights).after(List.of(new Step.Link(there.path(), target))));
+    }
+
+    /// For `follow: no`. A link has no mode of its own.
+    private static List<Step> ownerOfLink(Arguments args, String path, NodeProbe probe)
+            throws InterruptedException {
+        String wanted =
+                args.find("owner").orElse("") + args.find("group").map(g -> ":" + g).orElse("");
+        if (wanted.isEmpty()) {
+            return List.of();
+        }
+        String format =
+                args.find("owner").map(name -> name.matches("\\d+") ? "%u" : "%U").orElse("")
+                        + args.find("group")
+                                .map(name -> name.matches("\\d+") ? ":%g" : ":%G")
+                                .orElse("");
+        return probe.look("[ -L %1$s ] && stat -c %2$s %1$s".formatted(quote(path), format))
+                        .equals(wanted)
+                ? List.of()
+                : List.of(
+                        new Step.Exec(
+                                "give the link " + path + " to " + wanted,
+                                "chown -h " + quote(wanted) + " " + quote(path),
+                                SHORT));
     }
 
     private static ModulePlan folder(Arguments args, NodePath there, boolean recurse) {
@@ -223,7 +257,7 @@ public record FileModules(SearchPath searched) {
                     new Step.Exec(
                             "touch " + there.path(), "touch " + what + quote(there.path()), SHORT));
         }
-        int before = there.is("none") ? FileMode.NEW_FILE : there.mode();
+        int before = there.present(FileMode.NEW_FILE);
         steps.addAll(there.rightSteps(args, before, there.wantedMode(args, FileMode.NEW_FILE)));
         return new ModulePlan.Steps(steps);
     }

@@ -57,6 +57,6 @@ record FolderCopy(Arguments args, Path source, boolean content) {
         if (there.is("folder") || there.is("link")) {
             return List.of();
         }
-        return there.made(args, args.folderMode());
+        return there.made(args, there.folderMode(args));
     }
 }

@@ -6,7 +6,9 @@ import belt.core.BeltException;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.module.ModulePlan;
 import belt.playbooks.module.NodeProbe;
+import belt.playbooks.task.AnsibleArguments;
 import belt.playbooks.task.Arguments;
+import belt.playbooks.task.ModuleKind;
 import belt.provision.step.Step;
 import belt.provision.system.PackageManager;
 import belt.provision.system.PackageManager.Also;
@@ -32,6 +34,7 @@ public record PackageModules(Arguments args, PackageManager manager) {
     public ModulePlan plan(NodeProbe probe) throws InterruptedException {
         List<String> names = args.list("name").stream().filter(name -> !name.isEmpty()).toList();
         String state = args.choice("state", "present");
+        requireOwnArguments();
         boolean all = names.equals(List.of("*")) && state.equals("latest");
         if (names.isEmpty() || all) {
             return upkeep(all);
@@ -44,7 +47,7 @@ public record PackageModules(Arguments args, PackageManager manager) {
         if (state.equals("latest")) {
             return work(
                     "install the newest " + String.join(", ", names),
-                    refresh() + manager.newest(names, recommended()));
+                    refresh() + withOptions(manager.newest(names, recommended())));
         }
         boolean present = state.equals("present") || state.equals("installed");
         Found found = look(names, probe);
@@ -81,7 +84,7 @@ public record PackageModules(Arguments args, PackageManager manager) {
         steps.add(
                 new Step.Exec(
                         "install " + String.join(", ", names),
-                        manager.install(names, recommended()),
+                        withOptions(manager.install(names, recommended())),
                         LIMIT));
         return steps;
     }
@@ -106,7 +109,7 @@ public record PackageModules(Arguments args, PackageManager manager) {
         if (all || !upgrade.matches("no|false")) {
             return work(
                     "upgrade all packages",
-                    refresh() + manager.upgrade(upgrade.matches("full|dist")));
+                    refresh() + manager.upgrade(upgrade.matches("full|dist")) + options());
         }
         if (args.flag("autoremove").orElse(false)) {
             return work("remove packages that nothing needs", refresh() + manager.removeUnneeded());
@@ -127,7 +130,7 @@ public record PackageModules(Arguments args, PackageManager manager) {
     }
 
     /// It changed something if a command prints something else afterwards.
-    private static ModulePlan compared(String summary, String command, String script) {
+    static ModulePlan compared(String summary, String command, String script) {
         return new ModulePlan.Work(
                 summary,
                 """
@@ -197,5 +200,51 @@ public record PackageModules(Arguments args, PackageManager manager) {
                             + ": the module package uses what it has");
         }
         return new Found(lines.subList(0, end), lines.subList(end + 1, lines.size()));
+    }
+
+    /// `package` takes the arguments of all managers; as in Ansible, the node's own has to know them.
+    private void requireOwnArguments() {
+        ModuleKind own = ModuleKind.find(manager.name().toLowerCase(Locale.ROOT)).orElseThrow();
+        args.values()
+                .forEach((key, value) -> {
+                    if (!own.arguments().containsKey(key)
+                            && value != null
+                            && !value.toString().isEmpty()) {
+                        AnsibleArguments.taken(own, key, value, args.task().place());
+                    }
+                });
+    }
+
+    /// The scripts of a manager have the packages as their arguments, behind the verb.
+    private String withOptions(String script) {
+        return script.replace("install \"$@\"", "install" + options() + " \"$@\"")
+                .replace("upgrade \"$@\"", "upgrade" + options() + " \"$@\"");
+    }
+
+    /// With a blank before each. dnf and yum need none to install an older version that is named.
+    private String options() {
+        var options = new ArrayList<String>();
+        if (manager == PackageManager.APT) {
+            args.find("default_release")
+                    .filter(name -> !name.isEmpty())
+                    .ifPresent(name -> options.add("--target-release=" + name));
+            flag(options, "allow_downgrade", "--allow-downgrades");
+            flag(options, "allow_unauthenticated", "--allow-unauthenticated");
+            flag(options, "allow_change_held_packages", "--allow-change-held-packages");
+        } else {
+            for (String key : List.of("disablerepo", "enablerepo")) {
+                args.list(key).stream()
+                        .filter(name -> !name.isEmpty())
+                        .forEach(name -> options.add("--" + key + "=" + name));
+            }
+            flag(options, "disable_gpg_check", "--nogpgcheck");
+        }
+        return options.stream().map(option -> " " + quote(option)).collect(Collectors.joining());
+    }
+
+    private void flag(List<String> options, String key, String option) {
+        if (args.flag(key).orElse(false)) {
+            options.add(option);
+        }
     }
 }
