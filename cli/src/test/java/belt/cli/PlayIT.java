@@ -1,13 +1,16 @@
 package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.provision.ssh.TestSshd;
+import belt.provision.ssh.key.SshKeyPair;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -163,5 +166,82 @@ class PlayIT {
 
         run.belt(2, "play", "-i", "hosts", "site.yaml", "-K");
         assertThat(run.err).contains("belt play has no --ask-become-pass: belt uses sudo");
+    }
+
+    @Test
+    void aRefusalInAnIncludeComesBeforeTheFirstChangeAndNamesTheWayOut() throws IOException {
+        Files.writeString(folder.resolve("Linux.yml"), "- user: {name: ada, expires: 1}\n");
+        book(
+                "- copy: {content: a, dest: "
+                        + folder
+                        + "/page}\n- setup:\n- include_tasks: '{{ ansible_system }}.yml'");
+        run.belt(2, "play", "site.yaml", "web[1:2]", "--diff");
+        assertThat(run.err)
+                .contains(
+                        "Linux.yml:1:21: the argument expires",
+                        "belt play --ansible --diff site.yaml 'web[1:2]'");
+        assertThat(folder.resolve("page")).doesNotExist();
+    }
+
+    @Test
+    void theInventoryOfAnsibleCfgIsRead() throws IOException {
+        Files.writeString(
+                folder.resolve("ansible.cfg"),
+                "[defaults]\ninventory = hosts\nansible_managed = ours\n");
+        Files.writeString(folder.resolve("hosts"), "web1 color=red\n");
+        book("- debug: {msg: '{{ color }} {{ ansible_managed }}'}");
+        run.belt(0, "play", "site.yaml", "web1");
+        assertThat(run.err).contains("red ours");
+    }
+
+    @Test
+    @Tag("full")
+    void ansibleRunsOnTheChosenMachinesWithPinnedKeys() throws IOException {
+        assumeTrue(
+                Files.isExecutable(Path.of("/usr/bin/ansible-playbook")),
+                "Ansible is missing: apt-get install ansible");
+        run.env.put("PATH", System.getenv().getOrDefault("PATH", ""));
+        run.env.put("LC_ALL", "C.UTF-8");
+        Files.writeString(
+                folder.resolve("ansible.cfg"),
+                "[defaults]\nhost_key_checking = no\n[ssh_connection]\nssh_args = -o UserKnownHostsFile=/dev/null\n");
+        Files.writeString(
+                folder.resolve("hosts"), "web1 color=red\nother ansible_connection=local\n");
+        book(
+                "- raw: echo {{ 2 ** 3 }} {{ word }} {{ color | default('-') }} {{ group_names | last }} >"
+                        + folder
+                        + "/{{ inventory_hostname }}");
+        run.belt(0, "play", "--ansible", "site.yaml", "web2", "-e", "word=a");
+        assertThat(folder.resolve("web2"))
+                .content()
+                .startsWith("8 a - ")
+                .doesNotContain("ungrouped");
+        assertThat(folder.resolve("web1")).doesNotExist();
+
+        run.belt(
+                0,
+                "play",
+                "--ansible",
+                "site.yaml",
+                "-i",
+                "hosts",
+                "--limit",
+                "all:!web2",
+                "-e",
+                "word=b");
+        assertThat(folder.resolve("web1")).content().startsWith("8 b red");
+        assertThat(folder.resolve("web2")).content().startsWith("8 a");
+        assertThat(folder.resolve("other")).doesNotExist();
+
+        Path known = folder.resolve(".belt/default/known_hosts");
+        Files.writeString(
+                known,
+                "[127.0.0.1]:"
+                        + sshd.port()
+                        + " "
+                        + SshKeyPair.generate("other").publicLine()
+                        + "\n");
+        run.belt(4, "play", "--ansible", "site.yaml", "web2", "-e", "word=c");
+        assertThat(run.out).contains("Host key verification failed");
     }
 }

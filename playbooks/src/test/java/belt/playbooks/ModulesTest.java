@@ -517,7 +517,7 @@ class ModulesTest {
                 .containsExactly("write " + file + " (0600)", "read the package lists anew");
         assertThat(failure("apt_repository: {repo: 'ppa:a/b'}"))
                 .endsWith(
-                        "apt_repository with a PPA is not supported by belt: write its line, deb https://…");
+                        "apt_repository with a PPA is not supported by belt: write its line, deb https://…; try belt play --ansible");
     }
 
     @Test

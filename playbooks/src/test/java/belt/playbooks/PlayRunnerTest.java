@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
 import belt.core.StopRequest;
+import belt.playbooks.parse.AnsibleConfig;
 import belt.playbooks.parse.Playbook;
 import belt.playbooks.run.PlayRunner;
 import belt.playbooks.run.Recap;
@@ -133,7 +134,7 @@ class PlayRunnerTest {
             quoteCharacter = '`',
             value = {
                 "ansible_hostnam == 1 => 'ansible_hostnam' is undefined; did you mean ansible_hostname or ansible_host? [play.undefined]",
-                "false | string => the text 'False' as a condition is not supported by belt: write | bool [play.not-supported]"
+                "false | string => the text 'False' as a condition is not supported by belt: write | bool [play.not-supported]; try belt play --ansible"
             })
     void aConditionThatMeansNothingFailsTheTask(String condition, String problem) throws Exception {
         Recap recap = tasks("- {name: x, command: a, when: \"" + condition + "\"}").getFirst();
@@ -517,7 +518,7 @@ class PlayRunnerTest {
         assertThat(told())
                 .last()
                 .isEqualTo(
-                        "group: FAILED site.yml:8:7: group as ada is not supported by belt: it changes the system, run it as root");
+                        "group: FAILED site.yml:8:7: group as ada is not supported by belt: it changes the system, run it as root; try belt play --ansible");
     }
 
     @Test
@@ -702,7 +703,8 @@ class PlayRunnerTest {
                         folder.resolve("site.yml"),
                         "- {hosts: all, tasks: [command: a, {command: b, become: no}]}");
         PlayRunner.run(
-                Playbook.read(file, new Playbook.Defaults(true, false, Map.of())),
+                Playbook.read(
+                        file, new Playbook.Defaults(true, false, Map.of(), AnsibleConfig.NONE)),
                 List.of(ada),
                 new PlayRunner.Options(false, Map.of(), 1, StopRequest.NEVER),
                 events::add);

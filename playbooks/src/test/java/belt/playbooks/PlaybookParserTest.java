@@ -279,12 +279,6 @@ class PlaybookParserTest {
                                                 """));
     }
 
-    @Test
-    void countsMistakesOnlyWhereSeveralAreLeftOut() {
-        assertThat(mistakes(21)).hasSize(21).last().asString().startsWith("site.yml:23:7: ");
-        assertThat(mistakes(22)).hasSize(21).endsWith("and 2 more mistakes");
-    }
-
     private static List<String> mistakes(int count) {
         var told = new ArrayList<String>();
         assertThatThrownBy(() ->

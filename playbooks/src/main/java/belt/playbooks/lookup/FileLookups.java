@@ -70,7 +70,7 @@ public record FileLookups(SearchPath searched, String kind, Map<String, String> 
             case "fileglob" -> new ArrayList<>(matching(term));
             case "template" -> {
                 Scope own = scope.inner();
-                own.set("ansible_managed", "Ansible managed");
+
                 if (options.get("template_vars") instanceof Map<?, ?> vars) {
                     vars.forEach((key, value) -> own.set(String.valueOf(key), value));
                 }

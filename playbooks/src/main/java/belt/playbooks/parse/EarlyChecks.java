@@ -10,13 +10,15 @@ import belt.playbooks.task.Arguments;
 import belt.playbooks.task.Inherited;
 import belt.playbooks.task.SearchPath;
 import belt.playbooks.task.Task;
+import belt.playbooks.yaml.Mistakes;
+import belt.playbooks.yaml.UnknownFacts;
 import belt.playbooks.yaml.Vault;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /// Refuses while reading what a task would refuse when it runs. Only for tasks without `when`: others may never run.
-final class EarlyChecks {
+public final class EarlyChecks {
     private EarlyChecks() {}
 
     /// @param literals those of its arguments that are no templates
@@ -32,6 +34,13 @@ final class EarlyChecks {
         if (user.isPresent() && !task.module().harmless()) {
             throw task.needsRoot(user.get());
         }
+        files(task, literals);
+    }
+
+    /// Checks the template or archive that a task names, and that a pause has a time.
+    ///
+    /// @param literals those of its arguments that are known
+    public static void files(Task task, Arguments literals) {
         switch (task.module()) {
             case TEMPLATE ->
                     literals.find("src")
@@ -40,7 +49,7 @@ final class EarlyChecks {
             case UNARCHIVE ->
                     literals.find("src").ifPresent(src -> FetchModules.requireTar(task, src));
             case PAUSE -> {
-                if (literals.values().equals(task.arguments())) {
+                if (literals.values().keySet().containsAll(task.arguments().keySet())) {
                     ControlModules.pause(literals);
                 }
             }
@@ -57,11 +66,23 @@ final class EarlyChecks {
         }
         try {
             JinjaTemplate.ofFile(text);
+            UnknownFacts.checkTemplate(file.toString(), text);
         } catch (JinjaException e) {
-            String before = text.substring(0, Math.clamp(e.offset(), 0, text.length()));
-            int line = (int) before.chars().filter(c -> c == '\n').count() + 1;
-            throw new Place(file.toString(), line, before.length() - before.lastIndexOf('\n'))
-                    .wrong(e.problem(), String.valueOf(e.getMessage()));
+            var mistakes = new Mistakes();
+            mistakes.add(placed(file, text, e));
+            for (Throwable other : e.getSuppressed()) {
+                if (other instanceof JinjaException wrong) {
+                    mistakes.add(placed(file, text, wrong));
+                }
+            }
+            mistakes.raise();
         }
+    }
+
+    private static BeltException placed(Path file, String text, JinjaException e) {
+        String before = text.substring(0, Math.clamp(e.offset(), 0, text.length()));
+        int line = (int) before.chars().filter(c -> c == '\n').count() + 1;
+        return new Place(file.toString(), line, before.length() - before.lastIndexOf('\n'))
+                .wrong(e.problem(), String.valueOf(e.getMessage()));
     }
 }

@@ -1,5 +1,6 @@
 package belt.playbooks.parse;
 
+import belt.core.BeltException;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
 import belt.core.yaml.YamlNode.Scalar;
@@ -56,11 +57,22 @@ public final class OtherSystems {
                         task.place()));
     }
 
+    /// Whether one of the task's conditions is about the node's system.
+    public static boolean isForSome(Task task) {
+        return task.inherited().when().stream().anyMatch(SYSTEM.asPredicate());
+    }
+
     /// Why belt cannot run a task, with its place; empty for ordinary ones.
     public static Optional<String> refusal(Task task) {
         return Optional.ofNullable(
                         task.module() == ModuleKind.FAIL ? task.arguments().get(REFUSAL) : null)
                 .map(why -> task.place() + ": " + why);
+    }
+
+    /// The same as a failure.
+    public static Optional<BeltException> findRefusal(Task task) {
+        return refusal(task)
+                .map(why -> new BeltException.InvalidInput(PlaybookProblem.NOT_SUPPORTED, why));
     }
 
     /// Before the first task of a play.

@@ -7,6 +7,7 @@ import belt.playbooks.inventory.HostPattern;
 import belt.playbooks.inventory.Inventory;
 import belt.playbooks.task.Entry;
 import belt.playbooks.task.Inherited;
+import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.Role;
 import belt.playbooks.task.Task;
 import belt.playbooks.yaml.AnsibleYaml;
@@ -35,16 +36,21 @@ public record Playbook(Path folder, List<Play> plays) {
     ///
     /// @param become whether tasks run as root
     /// @param forceHandlers whether handlers also run on nodes that have failed
-    /// @param extraVars for templates in `hosts`
+    /// @param extraVars for templates in `hosts` and other keys that are read before a node is asked
+    /// @param config Ansible's settings
     public record Defaults(
-            boolean become, boolean forceHandlers, Map<String, @Nullable Object> extraVars) {
-        static final Defaults NONE = new Defaults(false, false, Map.of());
+            boolean become,
+            boolean forceHandlers,
+            Map<String, @Nullable Object> extraVars,
+            AnsibleConfig config) {
+        public static final Defaults NONE =
+                new Defaults(false, false, Map.of(), AnsibleConfig.NONE);
     }
 
     /// One play.
     ///
     /// @param name as the author named it, or its hosts
-    /// @param folder of its file
+    /// @param context its folder, and what its includes are read with
     /// @param hosts `all`, or a pattern of names and groups: the play runs on those of the chosen nodes that match
     /// @param gatherFacts whether each node's facts become variables
     /// @param local whether its tasks run on the operator's machine, for each node
@@ -57,7 +63,7 @@ public record Playbook(Path folder, List<Play> plays) {
     /// @param batches how many nodes at once, and how many of them may fail
     public record Play(
             String name,
-            Path folder,
+            PlayContext context,
             HostPattern hosts,
             boolean gatherFacts,
             boolean local,
@@ -74,11 +80,16 @@ public record Playbook(Path folder, List<Play> plays) {
             roles = List.copyOf(roles);
         }
 
+        /// That of its file.
+        public Path folder() {
+            return context.folder();
+        }
+
         /// The same with other tasks.
         Play with(List<List<Entry>> others) {
             return new Play(
                     name,
-                    folder,
+                    context,
                     hosts,
                     gatherFacts,
                     local,
@@ -107,13 +118,24 @@ public record Playbook(Path folder, List<Play> plays) {
 
     /// The same with what the command line says for all plays.
     public static Playbook read(Path file, Defaults defaults) {
+        var mistakes = new Mistakes();
+        Playbook read = read(file, defaults, mistakes);
+        mistakes.check();
+        return read;
+    }
+
+    /// The same as far as it is right.
+    ///
+    /// @param mistakes receives what is not
+    public static Playbook read(Path file, Defaults defaults, Mistakes mistakes) {
         try {
             Path folder = file.toAbsolutePath().getParent();
             return parse(
                     file.toString(),
                     Vault.read(file),
                     folder == null ? Path.of("/") : folder,
-                    defaults);
+                    defaults,
+                    mistakes);
         } catch (IOException e) {
             throw new BeltException.NotFound(
                     PlaybookProblem.UNREADABLE,
@@ -127,17 +149,20 @@ public record Playbook(Path folder, List<Play> plays) {
     /// @param name the file's name, for messages
     /// @throws belt.core.BeltException.InvalidInput with all its mistakes
     public static Playbook parse(String name, String text, Path folder) {
-        return parse(name, text, folder, Defaults.NONE);
+        var mistakes = new Mistakes();
+        Playbook read = parse(name, text, folder, Defaults.NONE, mistakes);
+        mistakes.check();
+        return read;
     }
 
-    private static Playbook parse(String name, String text, Path folder, Defaults defaults) {
-        var mistakes = new Mistakes();
+    private static Playbook parse(
+            String name, String text, Path folder, Defaults defaults, Mistakes mistakes) {
+        defaults.config().check(mistakes);
         var plays = new ArrayList<Play>();
         mistakes.in(() ->
                 plays.addAll(
                         new PlaybookParser(folder, mistakes, defaults)
                                 .plays(AnsibleYaml.read(name, text, mistakes))));
-        mistakes.check();
         return new Playbook(folder, plays);
     }
 
@@ -148,7 +173,16 @@ public record Playbook(Path folder, List<Play> plays) {
 
     /// The `hosts` patterns of plays that match none of the inventory's nodes.
     public List<String> unmatched(Inventory inventory) {
+        int open =
+                (int)
+                        plays.stream()
+                                .takeWhile(play ->
+                                        play.tasks().stream()
+                                                .noneMatch(task ->
+                                                        task.module() == ModuleKind.ADD_HOST))
+                                .count();
         return plays.stream()
+                .limit(open + 1L) // later ones may be for groups that add_host makes
                 .filter(play -> nodes(play, inventory).isEmpty())
                 .map(play -> play.hosts().text())
                 .distinct()
@@ -199,15 +233,6 @@ public record Playbook(Path folder, List<Play> plays) {
         return play.hosts().namesOperator() && !nodes.contains(HostPattern.LOCALHOST)
                 ? Inherited.joined(List.of(HostPattern.LOCALHOST), nodes)
                 : nodes;
-    }
-
-    /// What belt does not support in the tasks that are only for some systems, one line each.
-    public List<String> forOtherSystems() {
-        return plays.stream()
-                .flatMap(play -> play.tasks().stream())
-                .flatMap(task -> OtherSystems.refusal(task).stream())
-                .distinct()
-                .toList();
     }
 
     /// Whether all plays are for the operator's machine alone.

@@ -15,6 +15,7 @@ import belt.playbooks.yaml.Mistakes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +65,7 @@ final class PlaybookParser {
 
     private static Set<String> playKeys() {
         var keys = new HashSet<>(Inherited.KEYS);
-        keys.removeAll(Set.of("when", "delegate_to"));
+        keys.removeAll(Set.of("when", "delegate_to", "notify"));
         keys.addAll(
                 List.of(
                         "name",
@@ -112,7 +113,10 @@ final class PlaybookParser {
         return plays;
     }
 
-    private List<Playbook.Play> imported(Mapping play, String key) {
+    private List<Playbook.Play> imported(Mapping written, String key) {
+        Mapping play =
+                new PlayContext(folder, defaults, Map.of())
+                        .rendered(written, key, Inherited.of(folder, false));
         Keywords.check(play, Set.of("name", key), Set.of("when", "tags", "vars"), "an import");
         Path file = folder.resolve(Keywords.text(play, key).orElse("")).normalize();
         if (depth > DEEPEST) {
@@ -123,10 +127,18 @@ final class PlaybookParser {
                 .plays(AnsibleYaml.readFile(file, play.placeOf(key), mistakes));
     }
 
-    private Playbook.Play play(Mapping play) {
-        mistakes.in(() -> Keywords.check(play, PLAY_KEYS, OTHER_PLAY_KEYS, "a play"));
+    private Playbook.Play play(Mapping written) {
+        mistakes.in(() -> Keywords.check(written, PLAY_KEYS, OTHER_PLAY_KEYS, "a play"));
+        Map<String, @Nullable Object> vars = new LinkedHashMap<>();
+        mistakes.in(() -> vars.putAll(Keywords.vars(written.get("vars"), "vars")));
+        var files = new ArrayList<VarsFile>();
+        mistakes.in(() -> files.addAll(varsFiles(written)));
+        int known = (int) files.stream().takeWhile(file -> !file.isTemplate()).count();
+        files.subList(0, known).forEach(file -> mistakes.in(() -> vars.putAll(file.read())));
+        var context = new PlayContext(folder, defaults, vars);
+        Mapping play = rendered(withoutVars(written), context);
         mistakes.in(() -> requireLinear(play));
-        var lists = new TaskListParser(folder, mistakes);
+        var lists = new TaskListParser(context, mistakes);
         Inherited inside = keywords(play);
         List<Entry> before = lists.entries(Keywords.items(play, "pre_tasks"), inside);
         var main = new ArrayList<Entry>();
@@ -153,25 +165,37 @@ final class PlaybookParser {
         if (hosts == null) {
             throw play.place().wrong(PlaybookProblem.FORM, "the play has no hosts");
         }
-        Map<String, @Nullable Object> vars = Keywords.vars(play.get("vars"), "vars");
-        List<VarsFile> files = varsFiles(play);
-        int known = (int) files.stream().takeWhile(file -> !file.isTemplate()).count();
-        files.subList(0, known).forEach(file -> mistakes.in(() -> vars.putAll(file.read())));
+
         HostPattern pattern =
                 HostPattern.parse(hosts, Inherited.merged(vars, defaults.extraVars()));
         return new Playbook.Play(
                 Keywords.name(play, pattern.text()),
-                folder,
+                context,
                 pattern,
-                Keywords.flag(play, "gather_facts", true),
+                Keywords.flag(
+                        play,
+                        "gather_facts",
+                        !defaults.config().find("gathering").orElse("").equals("explicit")),
                 Inherited.isLocal(play),
                 vars,
                 files.subList(known, files.size()),
                 sections,
                 handlers,
-                Keywords.flag(play, "force_handlers", defaults.forceHandlers()),
+                Keywords.flag(
+                        play,
+                        "force_handlers",
+                        defaults.forceHandlers() || defaults.config().isOn("force_handlers")),
                 lists.roles().roles(),
                 batches(play));
+    }
+
+    /// Where a template cannot be rendered, the play is read without such keys.
+    private Mapping rendered(Mapping play, PlayContext context) {
+        String keys =
+                "serial|max_fail_percentage|gather_facts|force_handlers|strategy|connection|tags";
+        var result = new AtomicReference<>(Keywords.only(play, pair -> !pair.name().matches(keys)));
+        mistakes.in(() -> result.set(context.rendered(play, keys, Inherited.of(folder, false))));
+        return result.get();
     }
 
     private static void requireLinear(Mapping play) {
@@ -187,9 +211,13 @@ final class PlaybookParser {
 
     /// What the play's keywords mean for its tasks; where they are wrong, the tasks are read without them.
     private Inherited keywords(Mapping play) {
-        Inherited outside = Inherited.of(folder, defaults.become());
-        var inside = new AtomicReference<>(outside);
-        mistakes.in(() -> inside.set(outside.inside(withoutVars(play))));
+        var inside = new AtomicReference<>(Inherited.of(folder, defaults.become()));
+        Mapping configured =
+                Keywords.only(
+                        defaults.config().keywords(),
+                        pair -> !(defaults.become() && pair.name().equals("become")));
+        mistakes.in(() -> inside.set(inside.get().inside(configured)));
+        mistakes.in(() -> inside.set(inside.get().inside(play)));
         return inside.get();
     }
 
@@ -204,10 +232,7 @@ final class PlaybookParser {
 
     /// The play's variables are its nodes', not its tasks': tasks' own ones win over results of earlier tasks.
     private static Mapping withoutVars(Mapping play) {
-        return new Mapping(
-                play.place(),
-                play.key(),
-                play.pairs().stream().filter(pair -> !pair.name().equals("vars")).toList());
+        return Keywords.only(play, pair -> !pair.name().equals("vars"));
     }
 
     private static Batches batches(Mapping play) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ public final class RoleParser {
     private static final int DEEPEST = 30;
     public static final Set<String> FROM = Set.of("tasks", "vars", "defaults", "handlers");
 
-    private final Path playbookFolder;
+    private final PlayContext context;
     private final TaskListParser lists;
 
     /// The roles of `roles:` and of dependencies that the play has already: the same use runs once.
@@ -37,8 +38,8 @@ public final class RoleParser {
 
     private int depth;
 
-    RoleParser(Path playbookFolder, TaskListParser lists) {
-        this.playbookFolder = playbookFolder;
+    RoleParser(PlayContext context, TaskListParser lists) {
+        this.context = context;
         this.lists = lists;
     }
 
@@ -59,10 +60,9 @@ public final class RoleParser {
                 throw task.placeOf(key)
                         .wrong(PlaybookProblem.FORM, key + " needs the name of a role: {name: …}");
             }
-            var known =
-                    new HashSet<>(Set.of("name", "role", "allow_duplicates", "public", "apply"));
+            var known = new HashSet<>(Set.of("name", "role", "allow_duplicates", "public"));
             FROM.forEach(kind -> known.add(kind + "_from"));
-            Keywords.check(arguments, known, Set.of("rolespec_validate"), key);
+            Keywords.check(arguments, known, Set.of("rolespec_validate", "apply"), key);
             var files = new LinkedHashMap<String, String>();
             for (String kind : FROM) {
                 Keywords.text(arguments, kind + "_from").ifPresent(file -> files.put(kind, file));
@@ -98,9 +98,18 @@ public final class RoleParser {
     /// An element of a play's `roles`, or of a role's dependencies.
     List<Entry> listed(YamlNode item, Inherited around) {
         if (item instanceof Scalar name) {
-            return once(new Use(name.text(), Map.of(), Map.of(), Map.of()), around, item.place());
+            return once(
+                    new Use(context.rendered(name, "a role", around), Map.of(), Map.of(), Map.of()),
+                    around,
+                    item.place());
         }
-        Mapping entry = Keywords.mapping(item, "a role");
+        Mapping entry =
+                context.rendered(
+                        Keywords.mapping(item, "a role"),
+                        item instanceof Mapping own && own.get("role") != null
+                                ? "role|tags"
+                                : "name|tags",
+                        around);
         String name =
                 Keywords.text(entry, "role")
                         .or(() -> Keywords.text(entry, "name"))
@@ -237,17 +246,14 @@ public final class RoleParser {
     }
 
     private Path folder(String name, Inherited around, Place place) {
-        if (name.contains("{{")) {
-            throw place.wrong(
-                    PlaybookProblem.NOT_SUPPORTED,
-                    "a template as a role's name is not supported by belt here: use include_role");
-        }
+
         var searched = new ArrayList<Path>();
-        searched.add(playbookFolder.resolve("roles"));
+        searched.add(context.folder().resolve("roles"));
+        searched.addAll(context.defaults().config().rolesPath());
         around.role()
                 .map(role -> role.folder().getParent())
                 .ifPresent(beside -> searched.add(beside));
-        searched.add(playbookFolder);
+        searched.add(context.folder());
         return searched.stream()
                 .map(folder -> folder.resolve(name).normalize())
                 .filter(Files::isDirectory)
@@ -255,6 +261,16 @@ public final class RoleParser {
                 .orElseThrow(() ->
                         place.wrong(
                                 PlaybookProblem.FORM,
-                                "there is no role " + name + ", looked in " + searched.getFirst()));
+                                "there is no role "
+                                        + name
+                                        + ", looked in "
+                                        + searched.stream()
+                                                .filter(each ->
+                                                        each.equals(searched.getFirst())
+                                                                || Files.isDirectory(each))
+                                                .filter(each -> !each.equals(context.folder()))
+                                                .distinct()
+                                                .map(Path::toString)
+                                                .collect(Collectors.joining(", "))));
     }
 }

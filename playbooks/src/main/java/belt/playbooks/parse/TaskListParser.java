@@ -32,6 +32,7 @@ public final class TaskListParser {
                     "import_role",
                     "ansible.builtin.import_role");
 
+    private final PlayContext context;
     private final Path playbookFolder;
     private final Mistakes mistakes;
     private final RoleParser roles;
@@ -39,12 +40,12 @@ public final class TaskListParser {
     /// The files that are being read, to notice one that imports itself.
     private final Deque<Path> open = new ArrayDeque<>();
 
-    /// @param playbookFolder where files and roles are searched last
     /// @param mistakes receives those of single tasks
-    public TaskListParser(Path playbookFolder, Mistakes mistakes) {
-        this.playbookFolder = playbookFolder;
+    public TaskListParser(PlayContext context, Mistakes mistakes) {
+        this.context = context;
+        this.playbookFolder = context.folder();
         this.mistakes = mistakes;
-        this.roles = new RoleParser(playbookFolder, this);
+        this.roles = new RoleParser(context, this);
     }
 
     private static Set<String> blockKeys() {
@@ -64,7 +65,11 @@ public final class TaskListParser {
     }
 
     private List<Entry> entry(YamlNode item, Inherited around) {
-        Mapping task = ActionKey.resolved(Keywords.mapping(item, "a task"));
+        Mapping task =
+                context.rendered(
+                        ActionKey.resolved(Keywords.mapping(item, "a task")),
+                        "tags|loop_control|(ansible\\.builtin\\.)?import_(tasks|role)",
+                        around);
         if (task.get("block") != null) {
             return List.of(block(task, around));
         }
@@ -104,13 +109,9 @@ public final class TaskListParser {
                 task.get(key) instanceof Mapping arguments
                         ? Keywords.text(arguments, "file").orElse("")
                         : Keywords.text(task, key).orElse("");
-        if (name.isEmpty() || name.contains("{{")) {
+        if (name.isEmpty()) {
             throw task.placeOf(key)
-                    .wrong(
-                            name.isEmpty() ? PlaybookProblem.FORM : PlaybookProblem.NOT_SUPPORTED,
-                            name.isEmpty()
-                                    ? "import_tasks needs the name of a file"
-                                    : "a template as the file of import_tasks is not supported by belt: use include_tasks");
+                    .wrong(PlaybookProblem.FORM, "import_tasks needs the name of a file");
         }
         return file(name, inside, task.placeOf(key));
     }

@@ -9,6 +9,7 @@ import belt.playbooks.connection.LocalNode;
 import belt.playbooks.connection.NodeConnection;
 import belt.playbooks.jinja.JinjaException;
 import belt.playbooks.jinja.JinjaTemplate;
+import belt.playbooks.jinja.Lookups;
 import belt.playbooks.jinja.Scope;
 import belt.playbooks.lookup.FileLookups;
 import belt.playbooks.module.BackgroundJob;
@@ -50,6 +51,9 @@ final class HostState {
     /// A value among written ones that was rendered already.
     record Known(@Nullable Object value) {}
 
+    /// A value that only the run will give. An expression that reads it fails, whatever `default` says.
+    record Unknown() {}
+
     /// A fact that is read when it is used.
     private record Late(String name, DetailedFacts facts) {}
 
@@ -77,6 +81,7 @@ final class HostState {
     private int changed;
     private int skipped;
     private boolean ended;
+    private volatile boolean looksOnly;
     private volatile Path folder = Path.of("");
     private volatile Map<String, String> environment = Map.of();
     private @Nullable BeltException failure;
@@ -282,7 +287,7 @@ final class HostState {
         write(require(own, Source.PARAMS), inherited.includeVars());
         Map<String, @Nullable Object> all = all(own, left);
         all.putAll(more);
-        return new Scope(all, this::read, lookups(task));
+        return new Scope(all, this::read, allowed(lookups(task)));
     }
 
     /// Keeps the result of a task that was to continue in the background, but has ended: only commands continue there.
@@ -330,7 +335,26 @@ final class HostState {
         return new Scope(
                 all(Map.of(), left),
                 this::read,
-                new FileLookups(new SearchPath(List.of(folder)), "files", environment));
+                allowed(new FileLookups(new SearchPath(List.of(folder)), "files", environment)));
+    }
+
+    /// From now on its expressions run no commands and write no files.
+    void onlyLook() {
+        looksOnly = true;
+    }
+
+    private Lookups allowed(Lookups all) {
+        return (kind, terms, options, scope) -> {
+            if (looksOnly && kind.matches("pipe|password")) {
+                throw notYet();
+            }
+            return all.find(kind, terms, options, scope);
+        };
+    }
+
+    private static JinjaException notYet() {
+        return new JinjaException(
+                PlaybookProblem.EXPRESSION, -1, "not known before the playbook runs");
     }
 
     private static Map<String, @Nullable Object> require(
@@ -362,6 +386,9 @@ final class HostState {
     }
 
     private static @Nullable Object known(@Nullable Object fact) {
+        if (fact instanceof Unknown) {
+            throw notYet();
+        }
         return fact instanceof Late(String name, DetailedFacts facts) ? facts.find(name) : fact;
     }
 

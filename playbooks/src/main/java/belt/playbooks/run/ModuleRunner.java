@@ -154,7 +154,7 @@ record ModuleRunner(
         };
     }
 
-    private ModulePlan plan(Arguments args, Scope scope) throws InterruptedException {
+    ModulePlan plan(Arguments args, Scope scope) throws InterruptedException {
         NodeProbe probe = probe();
         SearchPath searched = SearchPath.of(args.task());
         var files = new FileModules(searched);

@@ -12,10 +12,8 @@ import belt.playbooks.parse.Handlers;
 import belt.playbooks.parse.OtherSystems;
 import belt.playbooks.parse.Playbook;
 import belt.playbooks.parse.RoleParser;
-import belt.playbooks.parse.TaskListParser;
 import belt.playbooks.parse.VarsFile;
 import belt.playbooks.task.Entry;
-import belt.playbooks.task.Inherited;
 import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.Task;
 import belt.playbooks.task.TaskEvent;
@@ -27,7 +25,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -292,12 +289,6 @@ final class PlayExecutor {
         }
     }
 
-    /// What a node includes.
-    ///
-    /// @param name the file or the role
-    /// @param vars of the include, with the loop's item, rendered
-    private record Included(String name, Map<String, @Nullable Object> vars) {}
-
     /// Nodes that include the same run its tasks together.
     private void include(Task task, List<HostState> hosts) throws InterruptedException {
         Map<String, List<Included>> byHost = new ConcurrentHashMap<>();
@@ -311,7 +302,7 @@ final class PlayExecutor {
         for (Map.Entry<Included, List<HostState>> group : groups.entrySet()) {
             List<Entry> entries;
             try {
-                entries = entries(task, group.getKey());
+                entries = entries(task, group.getKey(), group.getValue());
             } catch (BeltException.InvalidInput e) {
                 group.getValue().forEach(host -> host.fail(e));
                 continue;
@@ -329,18 +320,12 @@ final class PlayExecutor {
                 continue;
             }
             Map<String, @Nullable Object> vars = new HashMap<>();
-            task.inherited()
-                    .vars()
-                    .forEach((name, value) -> {
-                        if (!Objects.equals(task.around().vars().get(name), value)) {
-                            vars.put(name, new HostState.Known(host.fill(value, scope)));
-                        }
-                    });
+            Included.ownVars(task)
+                    .forEach((name, value) ->
+                            vars.put(name, new HostState.Known(host.fill(value, scope))));
             item.forEach((name, value) -> vars.put(name, new HostState.Known(value)));
-            String key = task.module() == ModuleKind.INCLUDE_ROLE ? "name" : ModuleKind.FREE_TEXT;
-            Object written = task.arguments().getOrDefault(key, task.arguments().get("file"));
             try {
-                all.add(new Included(String.valueOf(host.fill(written, scope)), vars));
+                all.add(Included.of(task, host, scope, vars));
             } catch (JinjaException e) {
                 throw task.place().wrong(e.problem(), host.node() + ": " + e.getMessage());
             }
@@ -348,32 +333,13 @@ final class PlayExecutor {
         return all;
     }
 
-    private List<Entry> entries(Task task, Included included) {
+    private List<Entry> entries(Task task, Included included, List<HostState> hosts) {
         var mistakes = new Mistakes();
-        List<Entry> entries = entries(task, included, new TaskListParser(play.folder(), mistakes));
+        RoleParser.Loaded loaded = included.read(task, play, mistakes);
         mistakes.check();
-        return entries;
-    }
-
-    private List<Entry> entries(Task task, Included included, TaskListParser lists) {
-        Inherited inside = task.around().with(included.vars());
-
-        if (task.module() == ModuleKind.INCLUDE_TASKS) {
-            return lists.file(included.name(), inside, task.place());
+        if (Included.isPublic(task)) {
+            hosts.forEach(host -> loaded.roles().forEach(host::expose));
         }
-        Map<String, String> files = new HashMap<>();
-        for (String kind : RoleParser.FROM) {
-            Object file = task.arguments().get(kind + "_from");
-            if (file != null) {
-                files.put(kind, file.toString());
-            }
-        }
-        RoleParser.Loaded loaded =
-                lists.roles()
-                        .load(
-                                new RoleParser.Use(included.name(), files, Map.of(), Map.of()),
-                                inside,
-                                task.place());
         handlers = handlers.with(loaded.handlers());
         return loaded.tasks();
     }

@@ -21,8 +21,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs a playbook on nodes as Ansible's default strategy does: each task on all nodes before the next one; a node whose
 /// task fails drops out, the others continue.
-public final class PlayRunner {
+public final class PlayRunner implements AutoCloseable {
     /// @param check whether only to report what would be done
     /// @param diff whether to show how files change
     /// @param extraVars variables that win over all others; texts in them may be templates
@@ -82,6 +84,9 @@ public final class PlayRunner {
     /// Its state after the first run: where nodes are worked on in groups, its plays run with the first one only.
     private final AtomicReference<@Nullable HostState> operator = new AtomicReference<>();
 
+    /// The nodes of [#check] that no run has taken over yet, by name.
+    private final Map<String, SshNode> checked = new ConcurrentHashMap<>();
+
     public PlayRunner(StepRunner stepRunner, Login login) {
         this.stepRunner = stepRunner;
         this.login = login;
@@ -101,7 +106,12 @@ public final class PlayRunner {
             Options options,
             Consumer<TaskEvent> onEvent)
             throws InterruptedException {
-        List<SshNode> nodes = nodes(chosen);
+        List<SshNode> nodes =
+                nodes(chosen).stream()
+                        .map(fresh ->
+                                Objects.requireNonNullElse(
+                                        checked.remove(fresh.target().node()), fresh))
+                        .toList();
         List<SshNode> delegates = nodes(others);
         try {
             return run(playbook, nodes, delegates, options, onEvent, operator);
@@ -113,6 +123,25 @@ public final class PlayRunner {
 
     private List<SshNode> nodes(List<SshTarget> targets) {
         return targets.stream().map(target -> new SshNode(target, stepRunner, login)).toList();
+    }
+
+    /// Looks ahead for all nodes of the runs that follow, which go on with its logins.
+    public Findings check(
+            Playbook playbook, List<SshTarget> chosen, List<SshTarget> others, Options options)
+            throws InterruptedException {
+        List<SshNode> nodes = nodes(chosen);
+        List<SshNode> delegates = nodes(others);
+        nodes.forEach(node -> checked.put(node.target().node(), node));
+        try {
+            return Preflight.on(playbook, nodes, delegates, options);
+        } finally {
+            delegates.forEach(SshNode::close);
+        }
+    }
+
+    @Override
+    public void close() {
+        checked.values().forEach(SshNode::close);
     }
 
     public static List<Recap> run(
@@ -136,10 +165,7 @@ public final class PlayRunner {
         for (NodeConnection node : nodes) {
             hosts.put(node.target().node(), new HostState(node, options.extraVars()));
         }
-        Inventory inventory =
-                Optional.ofNullable(options.inventory())
-                        .map(known -> known.including(hosts.keySet()))
-                        .orElseGet(() -> Inventory.of(hosts.keySet()));
+        Inventory inventory = inventory(options, hosts.keySet());
         Map<String, HostState> all = new LinkedHashMap<>();
         for (String name : inventory.hosts().keySet()) {
             HostState chosen = hosts.get(name);
@@ -175,6 +201,12 @@ public final class PlayRunner {
             }
         }
         return hosts.values().stream().map(HostState::recap).toList();
+    }
+
+    static Inventory inventory(Options options, Set<String> chosen) {
+        return Optional.ofNullable(options.inventory())
+                .map(known -> known.including(chosen))
+                .orElseGet(() -> Inventory.of(chosen));
     }
 
     private static BeltException ended(HostState host) {
@@ -265,6 +297,13 @@ public final class PlayRunner {
         magic.put("ansible_check_mode", options.check());
         magic.put("ansible_diff_mode", options.diff());
         magic.put("ansible_version", VERSION);
+        magic.put(
+                "ansible_managed",
+                play.context()
+                        .defaults()
+                        .config()
+                        .find("ansible_managed")
+                        .orElse("Ansible managed"));
         inventory.folder().ifPresent(folder -> magic.put("inventory_dir", folder.toString()));
         return magic;
     }

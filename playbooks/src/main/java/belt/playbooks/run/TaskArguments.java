@@ -23,26 +23,31 @@ final class TaskArguments {
 
     /// Without those that have the value `omit`.
     static Map<String, @Nullable Object> of(Task task, HostState host, Scope scope) {
+        return of(task, task.arguments(), host, scope);
+    }
+
+    /// The same for some of them.
+    static Map<String, @Nullable Object> of(
+            Task task, Map<String, @Nullable Object> some, HostState host, Scope scope) {
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
-        task.arguments()
-                .forEach((name, written) -> {
-                    // a module gets a text as it is written, also one that has the form of a list
-                    Object value =
-                            written instanceof String text
-                                            && text.contains("{")
-                                            && !task.module().takesAnyName()
-                                    ? JinjaTemplate.ofText(text).value(scope)
-                                    : host.fill(written, scope);
-                    if (name.equals(ModuleKind.MORE)) {
-                        more(task, value, values);
-                    } else if (value instanceof Long bits
-                            && isMode(task, name)
-                            && VARIABLE.matcher(String.valueOf(written)).matches()) {
-                        values.put(name, octal(task, name, bits));
-                    } else if (!HostState.OMIT.equals(value)) {
-                        values.put(name, withoutOmitted(value));
-                    }
-                });
+        some.forEach((name, written) -> {
+            // a module gets a text as it is written, also one that has the form of a list
+            Object value =
+                    written instanceof String text
+                                    && text.contains("{")
+                                    && !task.module().takesAnyName()
+                            ? JinjaTemplate.ofText(text).value(scope)
+                            : host.fill(written, scope);
+            if (name.equals(ModuleKind.MORE)) {
+                more(task, value, values);
+            } else if (value instanceof Long bits
+                    && isMode(task, name)
+                    && VARIABLE.matcher(String.valueOf(written)).matches()) {
+                values.put(name, octal(task, name, bits));
+            } else if (!HostState.OMIT.equals(value)) {
+                values.put(name, withoutOmitted(value));
+            }
+        });
         return values;
     }
 

@@ -2,6 +2,7 @@ package belt.playbooks.run;
 
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.ProblemCode;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.connection.Actor;
 import belt.playbooks.connection.LocalNode;
@@ -164,7 +165,14 @@ final class TaskRunner {
             if (checks(task) && e.problem() == PlaybookProblem.UNDEFINED) {
                 return TaskResult.skipped("not known before it runs: " + e.getMessage());
             }
-            String line = task.place() + ": " + e.getMessage() + " [" + e.problem().id() + "]";
+            String line =
+                    task.place()
+                            + ": "
+                            + e.getMessage()
+                            + " ["
+                            + e.problem().id()
+                            + "]"
+                            + wayOut(e.problem());
             return ignoredIfWanted(task, TaskResult.failed(List.of(line)));
         } catch (BeltException.InvalidInput e) {
             return ignoredIfWanted(task, problem(e));
@@ -257,9 +265,13 @@ final class TaskRunner {
         }
     }
 
+    private static String wayOut(ProblemCode code) {
+        return code == PlaybookProblem.NOT_SUPPORTED ? "; try belt play --ansible" : "";
+    }
+
     private static TaskResult problem(BeltException e) {
         var lines = new ArrayList<String>();
-        lines.add(String.valueOf(e.getMessage()));
+        lines.add(e.getMessage() + wayOut(e.code()));
         e.detail().ifPresent(lines::add);
         return TaskResult.failed(lines);
     }

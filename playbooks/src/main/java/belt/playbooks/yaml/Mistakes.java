@@ -8,7 +8,6 @@ import java.util.Objects;
 
 /// The mistakes found while a playbook is read, so that all of them can be told at once. Not thread-safe.
 public final class Mistakes {
-    private static final int MAX_COUNT = 20;
 
     /// By message: a file that is imported twice has its mistakes once.
     private final Map<String, BeltException> found = new LinkedHashMap<>();
@@ -41,6 +40,15 @@ public final class Mistakes {
         }
     }
 
+    public void add(BeltException mistake) {
+        found.putIfAbsent(String.valueOf(mistake.getMessage()), mistake);
+    }
+
+    /// In the order in which they were found.
+    public List<BeltException> list() {
+        return List.copyOf(found.values());
+    }
+
     public boolean isEmpty() {
         return found.isEmpty();
     }
@@ -53,11 +61,7 @@ public final class Mistakes {
         List<String> messages = List.copyOf(found.keySet());
         BeltException first = Objects.requireNonNull(found.get(messages.getFirst()));
         if (messages.size() > 1) {
-            // the last one takes no more room than the words for it
-            int shown = messages.size() <= MAX_COUNT + 1 ? messages.size() : MAX_COUNT;
-            String others = String.join("\n", messages.subList(1, shown));
-            int more = messages.size() - shown;
-            first.withDetail(others + (more == 0 ? "" : "\nand " + more + " more mistakes"));
+            first.withDetail(String.join("\n", messages.subList(1, messages.size())));
         }
         throw first;
     }

@@ -1,5 +1,6 @@
 package belt.playbooks.yaml;
 
+import belt.core.yaml.Place;
 import belt.core.yaml.YamlNode;
 import belt.playbooks.PlaybookProblem;
 import java.util.Set;
@@ -7,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Finds facts in a file that Ansible has and belt does not.
-final class UnknownFacts {
+public final class UnknownFacts {
     private static final Set<String> NAMES =
             Set.of(
                     "apparmor",
@@ -32,6 +33,24 @@ final class UnknownFacts {
                     "local",
                     "locally_reachable_ips",
                     "lvm",
+                    "board_asset_tag",
+                    "board_serial",
+                    "board_version",
+                    "chassis_asset_tag",
+                    "chassis_serial",
+                    "chassis_version",
+                    "distribution_file_parsed",
+                    "distribution_minor_version",
+                    "effective_group_id",
+                    "effective_user_id",
+                    "kernel_version",
+                    "machine",
+                    "processor_nproc",
+                    "selinux_python_present",
+                    "ssh_host_key_ecdsa_public",
+                    "ssh_host_key_ed25519_public",
+                    "ssh_host_key_rsa_public",
+                    "user_gecos",
                     "proc_cmdline",
                     "product_serial",
                     "product_uuid",
@@ -52,6 +71,8 @@ final class UnknownFacts {
     private static final Pattern USE =
             Pattern.compile("(?<![\\w.'\"])ansible_(?:facts(?:\\.|\\[['\"]))?(\\w+)");
 
+    private static final Pattern CODE = Pattern.compile("\\{\\{.*?}}|\\{%.*?%}", Pattern.DOTALL);
+
     private final String text;
     private final Mistakes mistakes;
 
@@ -65,6 +86,30 @@ final class UnknownFacts {
         if (text.contains("ansible_")) {
             new UnknownFacts(text, mistakes).check(root, false);
         }
+    }
+
+    /// The same for the text of a template.
+    ///
+    /// @throws belt.core.BeltException.InvalidInput with all such facts
+    public static void checkTemplate(String file, String text) {
+        var mistakes = new Mistakes();
+        Matcher code = CODE.matcher(text.replaceAll("(?s)\\{#.*?#}", ""));
+        while (code.find()) {
+            if (code.group().contains("ansible_")) {
+                int line =
+                        (int)
+                                        text.substring(0, Math.max(0, text.indexOf(code.group())))
+                                                .chars()
+                                                .filter(c -> c == '\n')
+                                                .count()
+                                + 1;
+                new UnknownFacts(text, mistakes)
+                        .check(
+                                new YamlNode.Scalar(
+                                        new Place(file, line, 1), "", code.group(), false, ""));
+            }
+        }
+        mistakes.raise();
     }
 
     private void check(YamlNode node, boolean expression) {

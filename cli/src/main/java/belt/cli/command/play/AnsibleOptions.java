@@ -6,7 +6,8 @@ import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import java.util.List;
 
-/// Options of ansible-playbook that belt does not have. They are taken only to say what does their work.
+/// Options of ansible-playbook that belt does not have. They are taken for `--ansible`, and else to say what does
+/// their work.
 final class AnsibleOptions {
     private static final String LOGIN =
             "belt logs in with the account and key that it has for each machine";

@@ -19,10 +19,14 @@ import belt.operations.machine.OutcomeSummary;
 import belt.operations.machine.Rollout;
 import belt.operations.plan.PlannedChange;
 import belt.operations.state.StateProblem;
+import belt.playbooks.PlaybookProblem;
 import belt.playbooks.inventory.Inventory;
 import belt.playbooks.inventory.InventoryFile;
+import belt.playbooks.parse.AnsibleConfig;
 import belt.playbooks.parse.Playbook;
+import belt.playbooks.run.Findings;
 import belt.playbooks.run.PlayRunner;
+import belt.playbooks.run.Preflight;
 import belt.playbooks.run.Recap;
 import belt.playbooks.task.TaskEvent;
 import belt.provider.Machine;
@@ -30,6 +34,7 @@ import belt.provision.ssh.SshSession;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.BundleCarrier;
 import belt.provision.step.StepRunner;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -39,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -50,7 +56,7 @@ final class Play implements Command {
     /// What a playbook usually has beside it. Which files it reads shows only while it runs.
     private static final Pattern PARTS =
             Pattern.compile(
-                    "roles|tasks|handlers|templates|files|(group_|host_)?vars|.*\\.(ya?ml|j2)");
+                    "roles|tasks|handlers|templates|files|(group_|host_)?vars|ansible\\.cfg|.*\\.(ya?ml|j2)");
 
     private final Opt<Boolean> check =
             Opt.flag("-C, --check").help("show what would change, change nothing");
@@ -91,6 +97,10 @@ final class Play implements Command {
             Opt.flag("--force-handlers").help("run notified handlers also where a task has failed");
     private final Opt<Integer> forks =
             Opt.number("-f, --forks", "N").help("how many nodes at once, as --parallel");
+    private final Opt<Boolean> ansible =
+            Opt.flag("--ansible")
+                    .help(
+                            "let the installed ansible-playbook run it, with belt's inventory, keys and pinned hosts");
     private final AnsibleOptions others = new AnsibleOptions();
     private final VaultPasswords passwords = new VaultPasswords();
 
@@ -99,6 +109,7 @@ final class Play implements Command {
         return Spec.of(Spec.Group.AUTOMATE, "play", "Run a playbook on machines")
                 .nodeArguments("FILE [SELECTOR…]")
                 .options(
+                        ansible,
                         check,
                         diff,
                         extraVars,
@@ -122,6 +133,7 @@ final class Play implements Command {
                 .options(others.all())
                 .example("belt play site.yaml @all", "on every machine of the cluster in use")
                 .example("belt play site.yaml 'web[1:3]' --check", "what would change")
+                .example("belt play --ansible site.yaml @all", "by Ansible itself")
                 .note(
                         "The form and what it knows of Ansible: docs/reference/playbook.md. A second run says ok for"
                                 + " everything that is as wanted. SELECTOR may be left out with -i or --limit, for plays on"
@@ -130,24 +142,92 @@ final class Play implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        others.refuse(call);
-        return passwords.vault(call).during(() -> play(call));
+        AnsibleConfig config =
+                AnsibleConfig.read(
+                        call.io().directory(),
+                        call.io().environment().userHome(),
+                        call.io().env(),
+                        call.has(ansible) ? _ -> {} : call.out()::warn);
+        if (call.has(ansible)) {
+            return byAnsible(call, config);
+        }
+        try {
+            others.refuse(call);
+            return passwords.vault(call, config).during(() -> play(call, config));
+        } catch (BeltException.InvalidInput e) {
+            boolean lacking =
+                    e.code() == PlaybookProblem.NOT_SUPPORTED
+                            || e.code() == PlaybookProblem.UNKNOWN_MODULE
+                            || e.code() == CliProblem.UNKNOWN_OPTION;
+            throw lacking ? e.withRemedy(AnsibleRun.instead(call)) : e;
+        }
     }
 
-    private int play(Call call) throws InterruptedException {
+    private int byAnsible(Call call, AnsibleConfig config) throws InterruptedException {
+        var same =
+                new ArrayList<Opt<?>>(
+                        List.of(
+                                check,
+                                diff,
+                                extraVars,
+                                tags,
+                                skipTags,
+                                startAt,
+                                step,
+                                listHosts,
+                                listTasks,
+                                listTags,
+                                syntaxCheck,
+                                become,
+                                forceHandlers,
+                                forks,
+                                passwords.files,
+                                passwords.ask));
+        same.addAll(List.of(others.all()));
+        List<Path> files =
+                call.find(inventory)
+                        .map(file -> List.of(call.io().path(file)))
+                        .orElseGet(() -> config.paths("inventory"));
+        boolean runs = Stream.of(syntaxCheck, listHosts, listTasks, listTags).noneMatch(call::has);
+        return new AnsibleRun(call, config, files, call.find(limit), runs).run(same);
+    }
+
+    private int play(Call call, AnsibleConfig config) throws InterruptedException {
         Map<String, @Nullable Object> variables = ExtraVars.of(call, call.get(extraVars));
         Playbook whole =
-                Playbook.read(
+                Preflight.read(
                         call.io().path(call.argument(0)),
                         new Playbook.Defaults(
-                                call.has(become), call.has(forceHandlers), variables));
-        whole.forOtherSystems()
-                .forEach(line ->
-                        call.out()
-                                .warn(line + "; the play fails on nodes that meet its condition"));
+                                call.has(become), call.has(forceHandlers), variables, config));
+        config.notices().forEach(call.out()::warn);
         Playbook playbook =
                 withinLimit(call, call.find(startAt).map(whole::startingAt).orElse(whole));
-        List<Playbook.Listed> tasks = playbook.tasks(words(call, tags), words(call, skipTags));
+        Set<String> only = words(call.get(tags), config.find("tags.run"));
+        Set<String> skipped = words(call.get(skipTags), config.find("tags.skip"));
+        Function<Inventory, PlayRunner.Options> options =
+                known ->
+                        new PlayRunner.Options(
+                                call.has(check),
+                                call.has(diff) || config.isOn("diff.always"),
+                                variables,
+                                only,
+                                skipped,
+                                known,
+                                environment(call),
+                                parallel(call, config),
+                                call.interrupts(),
+                                wanted(call));
+        List<Playbook.Listed> tasks = playbook.tasks(only, skipped);
+        if (call.has(syntaxCheck) || call.planning()) {
+            Findings found =
+                    Preflight.withoutNodes(playbook, options.apply(Inventory.of(List.of())));
+            found.warnings().forEach(call.out()::warn);
+            if (call.has(syntaxCheck)) {
+                found.requireNone();
+            } else {
+                found.requireNoneSure();
+            }
+        }
         if (call.has(syntaxCheck) || call.has(listTasks) || call.has(listTags)) {
             if (call.has(listTasks)) {
                 PlayLists.tasks(call, tasks);
@@ -158,17 +238,14 @@ final class Play implements Command {
             }
             return Exit.DONE;
         }
-        Optional<Inventory> file = inventoryFile(call);
+        Optional<Inventory> file = inventoryFile(call, config);
         List<Machine> chosen = machines(call, playbook, file.orElse(null));
         return Execution.of(
                         call,
                         tasks,
                         task -> PlannedChange.update("task", task.play() + ": " + task.task(), ""))
                 .binding(chosen.stream().map(Machine::name).toList())
-                .noting(() ->
-                        PlanInputs.addFiles(
-                                call.io().path(call.argument(0)).resolveSibling(".").normalize(),
-                                PARTS.asMatchPredicate()))
+                .noting(() -> noteFiles(call))
                 .run(() -> {
                     Inventory known = file.isPresent() ? file.get() : inventory(call);
                     List<Machine> machines = limited(call, chosen, known);
@@ -185,50 +262,8 @@ final class Play implements Command {
                                                 + hosts
                                                 + (hint.isEmpty() ? "" : "; " + hint));
                     }
-                    var options =
-                            new PlayRunner.Options(
-                                    call.has(check),
-                                    call.has(diff),
-                                    variables,
-                                    words(call, tags),
-                                    words(call, skipTags),
-                                    known,
-                                    environment(call),
-                                    Math.max(
-                                            1, call.find(forks).orElse(call.get(Globals.PARALLEL))),
-                                    call.interrupts(),
-                                    wanted(call));
-
                     try (var _ = call.interrupts().during(call.again())) {
-                        List<Recap> recaps;
-                        if (machines.isEmpty()) {
-                            recaps =
-                                    new PlayRunner(
-                                                    new StepRunner(BundleCarrier.upload()),
-                                                    Play::nobody)
-                                            .run(
-                                                    playbook,
-                                                    List.of(),
-                                                    List.of(),
-                                                    options,
-                                                    event -> show(call, event));
-                        } else {
-                            var logins = new PlayLogins(call, machines);
-                            var runner =
-                                    new PlayRunner(new StepRunner(BundleCarrier.upload()), logins);
-                            recaps =
-                                    Rollout.everywhere(call.invocation())
-                                            .run(
-                                                    List.of(machines),
-                                                    some ->
-                                                            runner.run(
-                                                                    playbook,
-                                                                    PlayLogins.targets(some),
-                                                                    logins.beside(some),
-                                                                    options,
-                                                                    event -> show(call, event)),
-                                                    recap -> recap.failure().isPresent());
-                        }
+                        List<Recap> recaps = recaps(call, playbook, machines, options.apply(known));
                         call.out().list(recapView(), recaps);
                         if (recaps.stream().allMatch(Recap::nothingToDo)) {
                             call.out().say("nothing to do");
@@ -238,8 +273,62 @@ final class Play implements Command {
                 });
     }
 
+    /// A saved plan holds only while the playbook's files stay the same.
+    static void noteFiles(Call call) {
+        PlanInputs.addFiles(
+                call.io().path(call.argument(0)).resolveSibling(".").normalize(),
+                PARTS.asMatchPredicate());
+    }
+
+    /// Checks the playbook for all machines, then runs it.
+    private static List<Recap> recaps(
+            Call call, Playbook playbook, List<Machine> machines, PlayRunner.Options options)
+            throws InterruptedException {
+        var steps = new StepRunner(BundleCarrier.upload());
+        if (machines.isEmpty()) {
+            var runner = new PlayRunner(steps, Play::nobody);
+            require(call, runner.check(playbook, List.of(), List.of(), options));
+            return runner.run(playbook, List.of(), List.of(), options, event -> show(call, event));
+        }
+        var logins = new PlayLogins(call, machines);
+        try (var runner = new PlayRunner(steps, logins)) {
+            require(
+                    call,
+                    runner.check(
+                            playbook,
+                            PlayLogins.targets(machines),
+                            logins.beside(machines),
+                            options));
+            return Rollout.everywhere(call.invocation())
+                    .run(
+                            List.of(machines),
+                            some ->
+                                    runner.run(
+                                            playbook,
+                                            PlayLogins.targets(some),
+                                            logins.beside(some),
+                                            options,
+                                            event -> show(call, event)),
+                            recap -> recap.failure().isPresent());
+        }
+    }
+
+    private static void require(Call call, Findings found) {
+        found.warnings().forEach(call.out()::warn);
+        found.requireNone();
+    }
+
+    private int parallel(Call call, AnsibleConfig config) {
+        Optional<Integer> configured =
+                config.find("forks")
+                        .filter(_ -> !call.given(Globals.PARALLEL))
+                        .map(Integer::valueOf);
+        return Math.max(
+                1, call.find(forks).or(() -> configured).orElse(call.get(Globals.PARALLEL)));
+    }
+
     /// A task on `localhost` finds `belt` although it is not installed, and that works on the same cluster.
-    private static Map<String, String> environment(Call call) {
+    static Map<String, String> environment(Call call) {
         var variables = new HashMap<>(call.io().env());
         variables.computeIfPresent(
                 "PATH", (_, path) -> path + ":" + call.io().environment().home());
@@ -357,11 +446,12 @@ final class Play implements Command {
         return meant;
     }
 
-    private Optional<Inventory> inventoryFile(Call call) throws InterruptedException {
-        Optional<String> file = call.find(inventory);
+    private Optional<Inventory> inventoryFile(Call call, AnsibleConfig config)
+            throws InterruptedException {
+        Optional<Path> file = call.find(inventory).map(call.io()::path).or(config::findInventory);
         return file.isEmpty()
                 ? Optional.empty()
-                : Optional.of(InventoryFile.read(call.io().path(file.get()), environment(call)));
+                : Optional.of(InventoryFile.read(file.get(), environment(call)));
     }
 
     /// Of all machines: a task may list those that were not chosen.
@@ -372,9 +462,9 @@ final class Play implements Command {
                 : Inventory.of(List.of()); // only the operator's machine is needed
     }
 
-    /// The values of an option that may be repeated, or be several words with commas.
-    private static Set<String> words(Call call, Opt<List<String>> option) {
-        return call.get(option).stream()
+    /// The values of an option that may be repeated, or be several words with commas, and those of its setting.
+    private static Set<String> words(List<String> given, Optional<String> configured) {
+        return Stream.concat(given.stream(), configured.stream())
                 .flatMap(text -> Stream.of(text.split(",")))
                 .map(String::strip)
                 .filter(word -> !word.isEmpty())

@@ -112,7 +112,6 @@ public record FileModules(SearchPath searched) {
         String text;
         try {
             Scope own = scope.inner();
-            own.set("ansible_managed", "Ansible managed");
             text = JinjaTemplate.ofFile(Vault.read(file)).render(own);
         } catch (IOException e) {
             throw args.wrong("src", "cannot be read: " + FileFailure.reason(e));
@@ -263,10 +262,15 @@ public record FileModules(SearchPath searched) {
     }
 
     private static ModulePlan remove(Arguments args, String path) {
+        requireRemovable(args, path);
+        return steps(new Step.Remove(List.of(path)));
+    }
+
+    /// Refuses the folders at the top, such as `/etc`: an empty variable makes them of many a path.
+    public static void requireRemovable(Arguments args, String path) {
         if (!path.matches("/[^/]+/[^/]+.*") || path.contains("..")) {
             throw args.wrong("path", "is " + path + ", which belt does not remove");
         }
-        return steps(new Step.Remove(List.of(path)));
     }
 
     /// A new file or folder under a name that nothing else has.

@@ -39,6 +39,8 @@ final class BasePackages {
                     "socat",
                     "tcpdump",
                     "psmisc",
+                    "python3", // for Ansible's modules
+                    "python3-apt",
                     "rsync");
 
     /// Additional packages for `init=systemd`.
