@@ -9,7 +9,6 @@ import belt.playbooks.task.Task;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -277,21 +276,6 @@ class PlaybookParserTest {
                                                 site.yml:8:11: file with state gone is not supported by belt; there is file, directory, absent, link, touch
                                                 site.yml:10:3: the play has no hosts\
                                                 """));
-    }
-
-    private static List<String> mistakes(int count) {
-        var told = new ArrayList<String>();
-        assertThatThrownBy(() ->
-                        parse(
-                                "- hosts: all\n  tasks:\n"
-                                        + "    - copi: {dest: /x}\n".repeat(count)))
-                .isInstanceOfSatisfying(
-                        BeltException.InvalidInput.class,
-                        e -> {
-                            told.add(String.valueOf(e.getMessage()));
-                            told.addAll(e.detail().orElseThrow().lines().toList());
-                        });
-        return told;
     }
 
     @ParameterizedTest

@@ -154,10 +154,12 @@ class PreflightTest {
                         - {copy: {src: missing, dest: /srv/a}, ignore_errors: yes}
                         - {include_tasks: missing.yml, when: r.rc == 1}
                         - {include_tasks: lacking.yml, tags: never}
+                        - copy: {content: a, dest: "{{ hostvars.web1.later | default('') }}"}
                         - {command: make, delegate_to: localhost}
                         - copy: {src: made, dest: /srv/a}
                         - debug: {msg: "{{ lookup('pipe', 'touch ran') }} {{ lookup('password', 'kept') }}"}
                         - include_tasks: "{{ r.stdout | default('lacking') }}.yml"
+                        - copy: {content: a, dest: "{{ included | default('') }}"}
                         - meta: end_host
                         - include_tasks: lacking.yml
                         """);
@@ -165,7 +167,7 @@ class PreflightTest {
         assertThat(found.warnings())
                 .singleElement()
                 .asString()
-                .contains("site.yml:11:", "only when it runs");
+                .contains("site.yml:12:", "only when it runs");
         assertThat(folder).isDirectoryNotContaining("glob:**/{ran,kept}");
     }
 

@@ -1,6 +1,5 @@
 package belt.playbooks.jinja;
 
-import belt.playbooks.PlaybookProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -232,22 +231,5 @@ public final class JinjaTemplate {
         for (int i = 0; i < names.size(); i++) {
             scope.set(names.get(i), parts.get(i));
         }
-    }
-
-    /// A text holds unless it is empty. So would `false` from `-e`, which nobody means: that is refused.
-    public static boolean holds(String condition, Scope scope) {
-        Object value =
-                condition.contains("{{") || condition.contains("{%")
-                        ? ConditionTemplate.value(condition, scope)
-                        : evaluate(condition, scope);
-        if (value instanceof String word && word.matches("(?i)false|no|off|0")) {
-            throw new JinjaException(
-                    PlaybookProblem.NOT_SUPPORTED,
-                    0,
-                    "the text '"
-                            + word
-                            + "' as a condition is not supported by belt: write | bool");
-        }
-        return truth(value);
     }
 }

@@ -6,8 +6,8 @@ import belt.core.yaml.YamlNode.Mapping;
 import belt.core.yaml.YamlNode.Scalar;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.jinja.JinjaException;
-import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
+import belt.playbooks.task.Conditions;
 import belt.playbooks.task.Inherited;
 import belt.playbooks.task.Keywords;
 import belt.playbooks.task.ModuleKind;
@@ -89,7 +89,7 @@ public final class OtherSystems {
 
     private static boolean mayHold(String condition, Scope scope) {
         try {
-            return JinjaTemplate.holds(condition, scope);
+            return Conditions.holds(condition, scope);
         } catch (JinjaException _) {
             return true; // it needs the result of a task
         }

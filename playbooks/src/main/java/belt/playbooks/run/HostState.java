@@ -374,6 +374,9 @@ final class HostState {
         all.put("inventory_hostname", node());
         all.put("inventory_hostname_short", node().replaceFirst("\\..*", ""));
         all.put("omit", OMIT);
+        if (looksOnly) {
+            all.put("hostvars", new Unknown()); // the other nodes are at other tasks
+        }
         Map<String, @Nullable Object> facts = new HashMap<>();
         of(Source.FACT)
                 .forEach((key, value) -> facts.put(key.replaceFirst("^ansible_", ""), value));

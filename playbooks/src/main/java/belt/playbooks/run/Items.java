@@ -4,6 +4,7 @@ import belt.playbooks.PlaybookProblem;
 import belt.playbooks.jinja.JinjaException;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
+import belt.playbooks.task.Conditions;
 import belt.playbooks.task.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -91,7 +92,7 @@ record Items(Task task, HostState host) {
         Scope scope = host.scope(task, Map.of());
         try {
             return task.inherited().when().stream()
-                    .anyMatch(condition -> !JinjaTemplate.holds(condition, scope));
+                    .anyMatch(condition -> !Conditions.holds(condition, scope));
         } catch (JinjaException _) {
             return false;
         }

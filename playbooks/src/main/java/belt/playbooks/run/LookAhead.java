@@ -4,7 +4,6 @@ import belt.core.BeltException;
 import belt.core.yaml.Place;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.jinja.JinjaException;
-import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
 import belt.playbooks.parse.Handlers;
 import belt.playbooks.parse.OtherSystems;
@@ -12,6 +11,7 @@ import belt.playbooks.parse.Playbook;
 import belt.playbooks.parse.RoleParser;
 import belt.playbooks.parse.VarsFile;
 import belt.playbooks.run.Findings.Reach;
+import belt.playbooks.task.Conditions;
 import belt.playbooks.task.Entry;
 import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.Task;
@@ -136,7 +136,7 @@ final class LookAhead {
         Reach reach = Reach.SURE;
         for (String condition : task.inherited().when()) {
             try {
-                if (!JinjaTemplate.holds(condition, scope)) {
+                if (!Conditions.holds(condition, scope)) {
                     return Optional.empty();
                 }
                 reach =
@@ -193,7 +193,9 @@ final class LookAhead {
             boolean missing = mistake.code() == PlaybookProblem.UNREADABLE;
             // under a condition that is not known, a variable may be wrong just because the task
             // will be skipped
-            boolean met = way.reach() == Reach.SURE || (trial.isLiteral() && !missing);
+            boolean met =
+                    (way.reach() == Reach.SURE && !preflight.missesVariables())
+                            || (trial.isLiteral() && !missing);
             boolean made = missing && (preflight.mayHaveWrittenHere() || !preflight.hasNodes());
             if (isRefusal(mistake) || (met && !mayFail && !made)) {
                 findings.at(way.reach())
@@ -240,6 +242,9 @@ final class LookAhead {
                 Map<String, @Nullable Object> given = new HashMap<>(trial.variables());
                 given.replaceAll((_, value) -> sure ? value : new HostState.Known(UNKNOWN));
                 host.include(given);
+                if (given.isEmpty()) {
+                    preflight.missVariables();
+                }
             }
             case SETUP -> {
                 if (preflight.hasNodes() && task.inherited().delegateTo().isEmpty()) {
@@ -264,8 +269,9 @@ final class LookAhead {
             findings.unread(
                     task,
                     preflight.hasNodes()
-                            ? "only when it runs: its name depends on a result"
+                            ? "only when it runs: its name is not known before"
                             : "once the nodes are known");
+            preflight.missVariables();
             return;
         }
         Preflight.Read read = preflight.read(task, included, play);
@@ -276,6 +282,7 @@ final class LookAhead {
             boolean missing = loaded == null && mistake.code() == PlaybookProblem.FORM;
             if (!missing
                     || (inside.reach() == Reach.SURE
+                            && !preflight.missesVariables()
                             && !way.rescued()
                             && !preflight.mayHaveWrittenHere())) {
                 findings.at(inside.reach()).add(mistake);

@@ -6,13 +6,13 @@ import belt.core.Outcome;
 import belt.playbooks.PlaybookProblem;
 import belt.playbooks.connection.NodeConnection;
 import belt.playbooks.jinja.JinjaException;
-import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
 import belt.playbooks.parse.Handlers;
 import belt.playbooks.parse.OtherSystems;
 import belt.playbooks.parse.Playbook;
 import belt.playbooks.parse.RoleParser;
 import belt.playbooks.parse.VarsFile;
+import belt.playbooks.task.Conditions;
 import belt.playbooks.task.Entry;
 import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.Task;
@@ -270,7 +270,7 @@ final class PlayExecutor {
 
     private static boolean holds(Task task, HostState host, Scope scope) {
         try {
-            return task.inherited().when().stream().allMatch(c -> JinjaTemplate.holds(c, scope));
+            return task.inherited().when().stream().allMatch(c -> Conditions.holds(c, scope));
         } catch (JinjaException e) {
             throw task.place().wrong(e.problem(), host.node() + ": when: " + e.getMessage());
         }

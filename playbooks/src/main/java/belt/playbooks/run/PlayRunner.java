@@ -125,7 +125,7 @@ public final class PlayRunner implements AutoCloseable {
         return targets.stream().map(target -> new SshNode(target, stepRunner, login)).toList();
     }
 
-    /// Looks ahead for all nodes of the runs that follow, which go on with its logins.
+    /// Looks ahead for all nodes of the runs that follow, which use its logins.
     public Findings check(
             Playbook playbook, List<SshTarget> chosen, List<SshTarget> others, Options options)
             throws InterruptedException {

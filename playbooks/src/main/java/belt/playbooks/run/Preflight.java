@@ -45,6 +45,7 @@ public final class Preflight {
     private final Set<String> adding = ConcurrentHashMap.newKeySet();
     private final Findings findings = new Findings();
     private volatile boolean writesHere;
+    private volatile boolean incomplete;
 
     private Preflight(PlayRunner.Options options, boolean hasNodes) {
         this.options = options;
@@ -222,12 +223,23 @@ public final class Preflight {
     void passed(Task task, Playbook.Play play, HostState host) {
         if (task.module() == ModuleKind.ADD_HOST) {
             adding.add(host.node());
+            missVariables();
         }
         if (task.module() == ModuleKind.FETCH
                 || task.inherited().delegateTo().isPresent()
                 || play.hosts().namesOperator()) {
             writesHere = true;
         }
+    }
+
+    /// Notes that a task sets variables whose names are not known.
+    void missVariables() {
+        incomplete = true;
+    }
+
+    /// Whether a variable may have another value in the run than it seems to have.
+    boolean missesVariables() {
+        return incomplete;
     }
 
     /// Whether a task before may have made files on the operator's machine.

@@ -8,11 +8,11 @@ import belt.playbooks.connection.Actor;
 import belt.playbooks.connection.LocalNode;
 import belt.playbooks.connection.NodeConnection;
 import belt.playbooks.jinja.JinjaException;
-import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
 import belt.playbooks.module.BackgroundJob;
 import belt.playbooks.parse.Playbook;
 import belt.playbooks.task.Arguments;
+import belt.playbooks.task.Conditions;
 import belt.playbooks.task.Inherited;
 import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.Task;
@@ -155,7 +155,7 @@ final class TaskRunner {
         try {
             Scope scope = host.scope(task, item);
             for (String condition : task.inherited().when()) {
-                if (!JinjaTemplate.holds(condition, scope)) {
+                if (!Conditions.holds(condition, scope)) {
                     return TaskResult.skipped("when: " + condition);
                 }
             }
@@ -201,7 +201,7 @@ final class TaskRunner {
             }
             done.values().put("attempts", (long) attempt);
             Scope after = after(task, host, item, done);
-            if (retry.get().until().stream().allMatch(until -> JinjaTemplate.holds(until, after))) {
+            if (retry.get().until().stream().allMatch(until -> Conditions.holds(until, after))) {
                 return done;
             }
             if (attempt >= retry.get().attempts()) {
@@ -296,7 +296,7 @@ final class TaskRunner {
         boolean failed =
                 failedWhen.isEmpty()
                         ? done.outcome() == Outcome.FAILED
-                        : failedWhen.stream().allMatch(each -> JinjaTemplate.holds(each, scope));
+                        : failedWhen.stream().allMatch(each -> Conditions.holds(each, scope));
         if (failed) {
             return done.outcome() == Outcome.FAILED
                     ? done
@@ -310,7 +310,7 @@ final class TaskRunner {
         boolean changed =
                 changedWhen.isEmpty()
                         ? Boolean.TRUE.equals(done.values().get("changed"))
-                        : changedWhen.stream().allMatch(each -> JinjaTemplate.holds(each, scope));
+                        : changedWhen.stream().allMatch(each -> Conditions.holds(each, scope));
         return done.as(changed ? Outcome.CHANGED : Outcome.OK);
     }
 }

@@ -25,7 +25,7 @@ import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.Step;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -117,6 +117,8 @@ final class TaskTrial {
         boolean all = true;
         for (String name : task.arguments().keySet()) {
             Object written = task.arguments().get(name);
+            Map<String, @Nullable Object> one = new HashMap<>();
+            one.put(name, written);
             boolean decided =
                     preflight.hasNodes()
                             || !isTemplate(written)
@@ -124,11 +126,7 @@ final class TaskTrial {
             all &=
                     decided
                             && attempt(() ->
-                                    TaskArguments.of(
-                                                    task,
-                                                    Collections.singletonMap(name, written),
-                                                    host,
-                                                    scope)
+                                    TaskArguments.of(task, one, host, scope)
                                             .forEach(values::putIfAbsent));
         }
         NodeConnection node = preflight.hasNodes() ? node(item, delegation) : null;

@@ -31,7 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +46,7 @@ record AnsibleRun(
         Optional<String> limit,
         boolean runs) {
     private static final String PROGRAM = "ansible-playbook";
-    private static final String USUAL_SSH = "-C -o ControlMaster=auto -o ControlPersist=60s";
+    private static final String DEFAULT_SSH_ARGS = "-C -o ControlMaster=auto -o ControlPersist=60s";
 
     /// The operator's command line with `--ansible`.
     static String instead(Call call) {
@@ -188,12 +187,15 @@ record AnsibleRun(
                     : Stream.concat(names.stream(), Stream.of(HostPattern.LOCALHOST)).toList();
         }
         var patterns = new ArrayList<>(HostPattern.of(limit.get()).words());
-        // as an exclusion: an intersection would lose localhost, which is in no inventory
-        String kept =
-                Stream.concat(names.stream(), Stream.of(HostPattern.LOCALHOST))
-                        .map(name -> name.replace(".", "\\."))
-                        .collect(Collectors.joining("|"));
-        patterns.add("!~(?!(" + kept + ")$)");
+        if (Inventory.namesOperator(
+                limit.get())) { // an intersection would lose it: it is in no inventory
+            all.stream()
+                    .map(Machine::name)
+                    .filter(name -> !names.contains(name))
+                    .forEach(name -> patterns.add("!" + name));
+        } else {
+            patterns.add("&~(" + String.join("|", names).replace(".", "\\.") + ")$");
+        }
         return patterns;
     }
 
@@ -209,7 +211,8 @@ record AnsibleRun(
                             "ansible_ssh_args",
                             all.remove("ansible_ssh_common_args")
                                     + " -o StrictHostKeyChecking=yes "
-                                    + config.find("ssh_connection.ssh_args").orElse(USUAL_SSH));
+                                    + config.find("ssh_connection.ssh_args")
+                                            .orElse(DEFAULT_SSH_ARGS));
                     hosts.put(name, all);
                 });
         Map<String, Object> groups = new LinkedHashMap<>();

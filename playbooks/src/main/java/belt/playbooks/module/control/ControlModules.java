@@ -6,6 +6,7 @@ import belt.playbooks.jinja.Scope;
 import belt.playbooks.module.ModulePlan;
 import belt.playbooks.module.NodeProbe;
 import belt.playbooks.task.Arguments;
+import belt.playbooks.task.Conditions;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class ControlModules {
         Object that = args.task().arguments().get("that");
         List<?> conditions = that instanceof List<?> list ? list : List.of(String.valueOf(that));
         for (Object condition : conditions) {
-            if (!JinjaTemplate.holds(String.valueOf(condition), scope)) {
+            if (!Conditions.holds(String.valueOf(condition), scope)) {
                 return new ModulePlan.Failure(
                         args.find("fail_msg").orElse("does not hold: " + condition));
             }
