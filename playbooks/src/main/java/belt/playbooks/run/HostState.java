@@ -344,7 +344,10 @@ final class HostState {
     }
 
     private Lookups allowed(Lookups all) {
-        return (kind, terms, options, scope) -> {
+        return (String kind,
+                List<@Nullable Object> terms,
+                Map<String, @Nullable Object> options,
+                Scope scope) -> {
             if (looksOnly && kind.matches("pipe|password")) {
                 throw notYet();
             }
