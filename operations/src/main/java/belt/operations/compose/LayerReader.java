@@ -293,8 +293,10 @@ final class LayerReader {
 
     private static Path existing(Project project, YamlNode part) {
         if (part.text().matches("[a-z]+://.*|git@.*")) {
-            throw part.bad(ComposeProblem.UNSUPPORTED, "belt fetches no compose files")
-                    .withDetail("copy it to this machine, and name its path");
+            throw part.bad(
+                            ComposeProblem.UNSUPPORTED,
+                            "only files of this machine can be included or extended")
+                    .withDetail("fetch it, and name its path");
         }
         Path path = part.read(project::resolve);
         if (!Files.exists(path)) {

@@ -24,7 +24,7 @@ record RuleRemedy(DropRule rule) {
                     "udp",
                     List.of(4789, 7946, 51_820, 51_821));
 
-    /// A rule that drops a share of the packets protects nothing, and would go on dropping all that the probes did not try.
+    /// A rule that drops a share of the packets protects nothing, and would still drop all that the probes did not try.
     private static final Pattern BY_CHANCE =
             Pattern.compile("\\b(numgen|statistic|meta random)\\b");
 

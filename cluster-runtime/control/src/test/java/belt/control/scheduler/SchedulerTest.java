@@ -97,8 +97,8 @@ class SchedulerTest {
                 .flatMap(NodeFit::obstacles)
                 .extracting(each -> each.summary() + " | " + each.change())
                 .containsExactly(
-                        "constraint node.labels.zone==b is not met | drop node.labels.zone==b",
                         "drained | set its availability to active",
+                        "constraint node.labels.zone==b is not met | drop node.labels.zone==b",
                         "down | ",
                         "2 processors short | reserve at most 1 processors");
     }

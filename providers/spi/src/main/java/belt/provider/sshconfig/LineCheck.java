@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Finds lines for which ssh would refuse the whole file, whichever host they are for. belt goes on and names them: they
+/// Finds lines for which ssh would refuse the whole file, whichever host they are for. belt continues and names them: they
 /// may be right for a newer ssh. Values are checked only for the keywords that belt reads.
 final class LineCheck {
     private static final Set<String> ONE_VALUE =
