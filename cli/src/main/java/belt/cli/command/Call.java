@@ -11,6 +11,7 @@ import belt.core.NodePattern;
 import belt.core.ShellWords;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
+import belt.operations.invocation.CommandSession;
 import belt.operations.invocation.Connections;
 import belt.operations.invocation.Invocation;
 import belt.operations.invocation.Limits;
@@ -168,7 +169,7 @@ public record Call(
         var command = new ArrayList<>(List.of(spec.name().split(" ")));
         spec.options().forEach(option -> command.addAll(values.words(option)));
         command.addAll(arguments());
-        return new Invocation(
+        return new CommandSession(
                 io.environment(),
                 out,
                 prompt(),

@@ -97,7 +97,7 @@ public final class Apis implements Connections.Kept {
     }
 
     public static Apis of(ClusterContext context) {
-        return of(context.invocation(), context.cluster());
+        return of(context, context.cluster());
     }
 
     public static Apis of(Invocation invocation, ClusterState cluster) {

@@ -46,7 +46,7 @@ public final class ClusterBackup {
     /// Writes the cluster's whole state to a new file.
     public BackupFile.Summary save(Path file) throws InterruptedException {
         BackupFile.requireNew(file);
-        Secret passphrase = new BackupPassphrase(context.invocation()).choose();
+        Secret passphrase = new BackupPassphrase(context).choose();
         ClusterClient client = Apis.of(context).manager().client();
         Instant now = context.environment().clock().instant();
         var summary =
@@ -84,7 +84,7 @@ public final class ClusterBackup {
         (rival.isPresent() ? rival : findDoubt())
                 .ifPresent(fact ->
                         Risks.accept(
-                                context.invocation(),
+                                context,
                                 fact
                                         + ": "
                                         + context.cluster().name()
@@ -114,7 +114,7 @@ public final class ClusterBackup {
     /// @return whether the passphrase is known, and with it that the backup is whole
     /// @throws BeltException if it is the wrong one, or the backup is damaged
     public boolean checkOpens(BackupFile backup) throws InterruptedException {
-        Optional<Secret> passphrase = new BackupPassphrase(context.invocation()).known(backup);
+        Optional<Secret> passphrase = new BackupPassphrase(context).known(backup);
         passphrase.ifPresent(backup::state);
         return passphrase.isPresent();
     }
@@ -125,7 +125,7 @@ public final class ClusterBackup {
     public String restore(BackupFile backup, Machine machine) throws InterruptedException {
         Apis apis = Apis.of(context);
         ClusterClient client = apis.of(machine);
-        byte[] state = backup.state(new BackupPassphrase(context.invocation()).of(backup));
+        byte[] state = backup.state(new BackupPassphrase(context).of(backup));
         new ManagerRules(context).addFirst(machine);
         String id = apis.changes(client).restore(state);
         takeOverRecords(apis.changes(client), id);

@@ -203,7 +203,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
                                         sites.clusterAddress(machine)
                                                         .orElse(machine.addresses().getFirst())
                                                 + "/"
-                                                + Apis.port(clusterContext.invocation()))
+                                                + Apis.port(clusterContext))
                                 .toList());
         String script = "bash -c " + ShellWords.quote(CONNECT) + " connect " + addresses;
         List<Double> times =

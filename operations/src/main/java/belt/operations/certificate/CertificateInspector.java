@@ -49,7 +49,7 @@ public record CertificateInspector(ClusterContext clusterContext) {
             throws InterruptedException {
         Instant now = now();
         X509Certificate ca = ca();
-        var stopped = new StoppedMachines(clusterContext.invocation(), clusterContext.cluster());
+        var stopped = new StoppedMachines(clusterContext, clusterContext.cluster());
         var jobs =
                 machines.stream()
                         .map(machine ->
@@ -126,12 +126,11 @@ public record CertificateInspector(ClusterContext clusterContext) {
         }
         String address = machine.addresses().getFirst();
         X509Certificate seen;
-        try (var route = new ApiRoutes(clusterContext.invocation(), clusterContext.cluster())) {
+        try (var route = new ApiRoutes(clusterContext, clusterContext.cluster())) {
             ApiRoutes.Place place =
                     route.through(machine)
                             .orElseGet(() ->
-                                    new ApiRoutes.Place(
-                                            address, Nodes.apiPort(clusterContext.invocation())));
+                                    new ApiRoutes.Place(address, Nodes.apiPort(clusterContext)));
             seen = PresentedCertificate.of(place.host(), place.port());
         }
         var status = CertificateStatus.of(machine.name(), CertificateStatus.Kind.SERVER, seen, now);

@@ -4,11 +4,13 @@ import belt.core.BeltException;
 import belt.core.StopRequest;
 import belt.operations.Progress;
 import belt.operations.credential.CredentialFinder;
+import belt.operations.invocation.Connections;
 import belt.operations.invocation.Environment;
 import belt.operations.invocation.Invocation;
 import belt.operations.invocation.Limits;
 import belt.operations.invocation.Prompt;
 import belt.operations.invocation.Reporter;
+import belt.operations.state.Access;
 import belt.operations.state.ClusterConfig;
 import belt.operations.state.ClusterState;
 import belt.operations.state.Workspace;
@@ -18,20 +20,18 @@ import belt.provider.ProviderContext;
 import belt.provider.ProviderOption;
 import belt.provider.ProviderOptions;
 import belt.provider.ProviderType;
+import belt.provider.Selection;
 import belt.provider.Surroundings;
 import belt.provider.Waiting;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// A cluster as operations on machines use it.
-///
-/// @param invocation the operation's session
-/// @param cluster its folder
-/// @param config its configuration
-public record ClusterContext(Invocation invocation, ClusterState cluster, ClusterConfig config) {
+/// A command's session with one cluster: its folder, its configuration and its providers.
+public final class ClusterContext implements Invocation {
     /// The option that names the account, which is belt's own and not the provider's.
     public static final String ACCOUNT = "account";
 
@@ -51,6 +51,16 @@ public record ClusterContext(Invocation invocation, ClusterState cluster, Cluste
                     "ssh-key-path",
                     "use-private-address",
                     "private-address-only");
+
+    private final Invocation invocation;
+    private final ClusterState cluster;
+    private final ClusterConfig config;
+
+    public ClusterContext(Invocation invocation, ClusterState cluster, ClusterConfig config) {
+        this.invocation = invocation;
+        this.cluster = cluster;
+        this.config = config;
+    }
 
     public static ClusterContext of(Invocation invocation, ClusterState cluster) {
         ClusterConfig config = cluster.config();
@@ -246,28 +256,66 @@ public record ClusterContext(Invocation invocation, ClusterState cluster, Cluste
         return names;
     }
 
-    /// Where messages go.
-    public Reporter out() {
-        return invocation.out();
+    public ClusterConfig config() {
+        return config;
     }
 
+    @Override
+    public ClusterState cluster() {
+        return cluster;
+    }
+
+    @Override
     public Environment environment() {
         return invocation.environment();
     }
 
-    public Limits limits() {
-        return invocation.limits();
+    @Override
+    public Reporter out() {
+        return invocation.out();
     }
 
-    public StopRequest interrupts() {
-        return invocation.interrupts();
-    }
-
+    @Override
     public Prompt prompt() {
         return invocation.prompt();
     }
 
-    /// The same without messages, for work in the background of something that is shown.
+    @Override
+    public StopRequest interrupts() {
+        return invocation.interrupts();
+    }
+
+    @Override
+    public Access access() {
+        return invocation.access();
+    }
+
+    @Override
+    public Limits limits() {
+        return invocation.limits();
+    }
+
+    @Override
+    public Selection selection() {
+        return invocation.selection();
+    }
+
+    @Override
+    public boolean strictHostKeys() {
+        return invocation.strictHostKeys();
+    }
+
+    @Override
+    public List<String> command() {
+        return invocation.command();
+    }
+
+    @Override
+    public Connections connections() {
+        return invocation.connections();
+    }
+
+    @Override
     public ClusterContext silent() {
         return new ClusterContext(invocation.silent(), cluster, config);
     }

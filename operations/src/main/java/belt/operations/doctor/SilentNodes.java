@@ -124,7 +124,7 @@ record SilentNodes(ClusterContext clusterContext) {
             throws InterruptedException {
         String node = machine.name();
         String address = Apis.address(machine);
-        int port = Apis.port(clusterContext.invocation());
+        int port = Apis.port(clusterContext);
         if (Knock.at(address, port, Purpose.API, KNOCK) == Knock.ACCEPTED) {
             return List.of(); // it hangs, or has just started
         }

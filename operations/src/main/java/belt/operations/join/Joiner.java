@@ -244,7 +244,7 @@ public final class Joiner {
             boolean asManager)
             throws InterruptedException {
         try {
-            new Polling(clusterContext.invocation())
+            new Polling(clusterContext)
                     .require(
                             machine.name() + (asManager ? " votes as a manager" : " is ready"),
                             CoreProblem.DEADLINE,

@@ -109,6 +109,6 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
 
     /// Tolerates periods in which no manager answers: a change of the managers may cause a leader election.
     private void settle(String what, Deadline.Condition condition) throws InterruptedException {
-        new Polling(clusterContext.invocation()).require(what, OperateProblem.NOT_READY, condition);
+        new Polling(clusterContext).require(what, OperateProblem.NOT_READY, condition);
     }
 }

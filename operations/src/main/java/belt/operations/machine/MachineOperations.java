@@ -85,7 +85,7 @@ public final class MachineOperations {
     ///
     /// @return null in a plan
     public static @Nullable StateLock lockToWrite(ClusterContext clusterContext, String command) {
-        return clusterContext.invocation().planning() ? null : lock(clusterContext, command);
+        return clusterContext.planning() ? null : lock(clusterContext, command);
     }
 
     /// Makes machines, or finishes those that an earlier run left half made. What could not be made stays open for `belt
@@ -400,7 +400,7 @@ public final class MachineOperations {
     private static Look look(ClusterContext clusterContext, boolean save, Predicate<String> asked) {
         var byName = new LinkedHashMap<String, Machine>();
         Inventory inventory = clusterContext.cluster().inventory();
-        boolean write = save && clusterContext.invocation().access().writes();
+        boolean write = save && clusterContext.access().writes();
         Inventory.Reading reading =
                 save ? new Inventory.Reading(inventory.machines(), List.of()) : inventory.read();
         List<Machine> recorded = reading.machines();

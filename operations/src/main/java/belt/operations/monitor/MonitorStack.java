@@ -185,7 +185,7 @@ public final class MonitorStack {
     }
 
     private boolean writes() {
-        return clusterContext.invocation().access().writes();
+        return clusterContext.access().writes();
     }
 
     private static String password() {

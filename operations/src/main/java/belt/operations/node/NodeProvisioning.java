@@ -352,7 +352,7 @@ public final class NodeProvisioning {
                 && facts.content(NodePaths.TLS_CA).isPresent()
                 && !clusterContext.prompt().accepts(Risk.DATA_LOSS)) {
             throw OtherCluster.refusal(
-                    clusterContext.invocation().workspace(),
+                    clusterContext.workspace(),
                     machine,
                     facts.content(NodePaths.TLS_CA).orElseThrow());
         }

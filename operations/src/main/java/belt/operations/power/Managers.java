@@ -38,7 +38,7 @@ public record Managers(
 
     /// Queries nodes until one can tell.
     public static Managers of(ClusterContext context) throws InterruptedException {
-        return of(context.invocation(), context.cluster());
+        return of(context, context.cluster());
     }
 
     /// The same.

@@ -145,7 +145,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
     private static Map<String, Newer> newer(
             ClusterContext clusterContext, List<Machine> machines, Scope scope)
             throws InterruptedException {
-        boolean refresh = !clusterContext.invocation().planning();
+        boolean refresh = !clusterContext.planning();
         SshClient ssh = new ClusterSsh(clusterContext).reader(machines);
         List<Fanout.Job<Newer>> jobs =
                 machines.stream()

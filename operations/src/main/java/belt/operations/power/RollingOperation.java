@@ -37,7 +37,7 @@ record RollingOperation(ClusterContext clusterContext, Progress progress) {
             Function<List<T>, List<Step>> steps)
             throws InterruptedException {
         List<Outcome<Machine>> outcomes =
-                Rollout.careful(clusterContext.invocation())
+                Rollout.careful(clusterContext)
                         .run(
                                 batches,
                                 each ->

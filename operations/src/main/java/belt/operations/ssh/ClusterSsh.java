@@ -40,7 +40,7 @@ public final class ClusterSsh {
     private final ClusterState cluster;
 
     public ClusterSsh(ClusterContext context) {
-        this(context.invocation(), context.cluster());
+        this(context, context.cluster());
     }
 
     public ClusterSsh(Invocation invocation, ClusterState cluster) {

@@ -43,8 +43,7 @@ public record UpRounds(
         new FileRules(file, compose, clusterContext).finish(apis);
         JoinCheck paths = JoinCheck.start(clusterContext, apis, joined);
         try (Progress progress = display.get()) {
-            new Convergence(clusterContext.invocation(), apis)
-                    .await(compose.allServices(), progress, nothing);
+            new Convergence(clusterContext, apis).await(compose.allServices(), progress, nothing);
         }
         paths.report();
         return !nothing;

@@ -236,7 +236,7 @@ public final class UpRunner {
     private void forget() throws InterruptedException {
         new MachineOperations(clusterContext, progress).forgetCluster();
         clusterContext.cluster().remove();
-        clusterContext.invocation().workspace().removeIfEmpty();
+        clusterContext.workspace().removeIfEmpty();
     }
 
     private Machine machine(String name) {

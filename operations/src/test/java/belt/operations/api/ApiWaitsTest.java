@@ -7,6 +7,7 @@ import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.StopRequest;
 import belt.operations.compose.SilentEnvironment;
+import belt.operations.invocation.CommandSession;
 import belt.operations.invocation.Connections;
 import belt.operations.invocation.Invocation;
 import belt.operations.invocation.Limits;
@@ -38,7 +39,7 @@ class ApiWaitsTest implements Reporter {
                                 (_, _, _) -> {
                                     throw new AssertionError("a wait asks nothing");
                                 });
-        return new Invocation(
+        return new CommandSession(
                 SilentEnvironment.of(folder, Map.of(), ""),
                 this,
                 nobody,

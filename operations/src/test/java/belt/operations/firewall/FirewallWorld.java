@@ -4,6 +4,7 @@ import belt.core.StopRequest;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.compose.SilentEnvironment;
+import belt.operations.invocation.CommandSession;
 import belt.operations.invocation.Connections;
 import belt.operations.invocation.Invocation;
 import belt.operations.invocation.Limits;
@@ -57,7 +58,7 @@ public final class FirewallWorld implements AutoCloseable, Reporter {
                         "DIGITALOCEAN_ACCESS_TOKEN",
                         FakeDigitalOcean.TOKEN);
         var invocation =
-                new Invocation(
+                new CommandSession(
                         SilentEnvironment.of(folder, env, ""),
                         this,
                         nobody(),

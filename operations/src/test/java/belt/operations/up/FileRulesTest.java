@@ -50,8 +50,7 @@ class FileRulesTest {
                         %s
                         """
                                 .formatted(provider, ports, more));
-        return new FileRules(
-                file, ComposePart.of(world.context.invocation(), file, false), world.context);
+        return new FileRules(file, ComposePart.of(world.context, file, false), world.context);
     }
 
     private static List<String> lines(List<UpStep> steps) {
