@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -329,8 +330,9 @@ final class LayerReader {
                 .forEach((name, part) -> {
                     for (String key : List.of("command", "entrypoint")) {
                         if (part instanceof YamlNode.Mapping keys
-                                && keys.get(key) instanceof YamlNode value
-                                && value.isNull()) {
+                                && Optional.ofNullable(keys.get(key))
+                                        .filter(YamlNode::isNull)
+                                        .isPresent()) {
                             paths.add(List.of(SERVICES, name, key));
                         }
                     }
