@@ -26,7 +26,7 @@ class TraefikIT extends SharedCluster {
                 """
                 belt cluster new --driver local demo; belt use demo
                 belt create 1gb 'node[1:2]'; belt init node1; belt join node2; belt ip node2 >address
-                tar -hcC %s traefik | belt docker import - traefik
+                tar -hc -C %s traefik -C / $(cd /; ls lib*/ld-linux*) | belt docker import - traefik
                 """
                         .formatted(PROGRAMS));
     }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /// Seeded choices.
@@ -44,11 +45,10 @@ final class Dice {
     /// Some of the keys, each with a value of its maker.
     Map<String, Object> some(int percent, Map<String, Supplier<Object>> makers) {
         var chosen = new LinkedHashMap<String, Object>();
-        makers.keySet().stream()
-                .sorted()
-                .forEach(key -> {
+        new TreeMap<>(makers)
+                .forEach((key, maker) -> {
                     if (chance(percent)) {
-                        chosen.put(key, makers.get(key).get());
+                        chosen.put(key, maker.get());
                     }
                 });
         return chosen;

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /// Draws a service: every key of the specification, in each of its forms.
@@ -473,7 +474,7 @@ final class ServiceGenerator {
     }
 
     private String name(String section) {
-        return dice.of(defined.get(section));
+        return dice.of(Objects.requireNonNull(defined.get(section)));
     }
 
     static Map<String, Object> pair(String key, Object value, String other, Object second) {
