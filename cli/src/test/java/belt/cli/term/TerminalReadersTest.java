@@ -22,6 +22,7 @@ class TerminalReadersTest {
                     "belt.cli.command.compat.dockermachine.DriverFlags",
                     "belt.cli.command.compat.dockermachine.Ssh",
                     "belt.cli.command.object.Put", // `belt put -`
+                    "belt.cli.command.play.AnsibleRun",
                     "belt.cli.command.remote.MachineExec",
                     "belt.cli.command.machine.Terminal",
                     "belt.cli.command.shell.Shell",
@@ -30,7 +31,10 @@ class TerminalReadersTest {
 
     /// Classes that start programs which have the terminal to themselves.
     private static final List<String> LEND =
-            List.of("belt.operations.credential.SecretCommand", "belt.cli.command.swarm.DockerCli");
+            List.of(
+                    "belt.operations.credential.SecretCommand",
+                    "belt.cli.command.play.AnsibleRun",
+                    "belt.cli.command.swarm.DockerCli");
 
     private static final JavaClasses MAIN =
             new ClassFileImporter()
