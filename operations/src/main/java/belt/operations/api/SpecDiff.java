@@ -19,6 +19,8 @@ public final class SpecDiff {
             List.of(
                     ServiceField.container("Command"),
                     ServiceField.container("Args"),
+                    ServiceField.PREFERENCES.path(),
+                    ServiceField.container("Hosts"),
                     ServiceField.container("Healthcheck", "Test"),
                     ServiceField.container("DNSConfig", "Nameservers"),
                     ServiceField.container("DNSConfig", "Search"));
@@ -37,15 +39,28 @@ public final class SpecDiff {
                 .filter(line -> !old.contains(line))
                 .forEach(line -> lines.add("  + " + shown(line)));
         for (String[] path : ORDERED) {
-            List<String> was = before.texts(path);
-            List<String> is = after.texts(path);
-            if (!was.equals(is)
-                    && Set.copyOf(was).equals(Set.copyOf(is))) { // no line above tells of it
-                lines.add("  - " + shown(String.join(".", path) + ": " + ShellWords.join(was)));
-                lines.add("  + " + shown(String.join(".", path) + ": " + ShellWords.join(is)));
+            if (before.find(path) instanceof List<?> was
+                    && after.find(path) instanceof List<?> is
+                    && !texts(was).equals(texts(is))
+                    && Set.copyOf(texts(was))
+                            .equals(Set.copyOf(texts(is)))) { // no line above tells of it
+                lines.add("  - " + whole(path, was));
+                lines.add("  + " + whole(path, is));
             }
         }
         return lines;
+    }
+
+    private static String whole(String[] path, List<?> list) {
+        return String.join(".", path)
+                + ": "
+                + ShellWords.join(texts(list).stream().map(SecretWords::redacted).toList());
+    }
+
+    private static List<String> texts(List<?> list) {
+        return list.stream()
+                .map(each -> each instanceof Map ? Json.compact(each) : String.valueOf(each))
+                .toList();
     }
 
     private static List<String> flat(JsonObject spec) {
@@ -60,12 +75,7 @@ public final class SpecDiff {
             case Map<?, ?> map ->
                     map.forEach((name, each) ->
                             flatten(path.isEmpty() ? "" + name : path + "." + name, each, lines));
-            case List<?> list ->
-                    list.forEach(each ->
-                            lines.add(
-                                    path
-                                            + ": "
-                                            + (each instanceof Map ? Json.compact(each) : each)));
+            case List<?> list -> texts(list).forEach(each -> lines.add(path + ": " + each));
             default -> lines.add(path + ": " + value);
         }
     }

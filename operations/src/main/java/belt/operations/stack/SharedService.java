@@ -3,6 +3,7 @@ package belt.operations.stack;
 import belt.client.PublishedPort;
 import belt.client.ServiceDocument;
 import belt.client.ServiceField;
+import belt.core.ShellWords;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -54,7 +55,11 @@ final class SharedService {
         boolean global = pick("mode", live.global(), wanted.global(), false);
         changed("mode", mode(live.global()), mode(global));
         List<String> command = pick("command", live.command(), wanted.command(), List.of());
-        changed("command", String.join(" ", live.command()), String.join(" ", command));
+        if (String.join(" ", live.command()).equals(String.join(" ", command))) {
+            changed("command", ShellWords.join(live.command()), ShellWords.join(command));
+        } else {
+            changed("command", String.join(" ", live.command()), String.join(" ", command));
+        }
         merged = merged.withCommand(command);
         if (live.job() || wanted.job()) {
             merged = whole(merged, ServiceField.MODE);
