@@ -176,7 +176,11 @@ final class Upgrade implements Command {
                             again,
                             call.spec().name(),
                             progress -> new UpgradeRun(clusterContext, progress, again).run(plan));
-                    remindOfDrained(call, Apis.of(clusterContext).manager().client().nodes());
+                    if (!drained(nodes, named).isEmpty()) {
+                        remindOfDrained(
+                                call,
+                                drained(Apis.of(clusterContext).manager().client().nodes(), named));
+                    }
                     call.out()
                             .next(
                                     spelling == Spelling.MANAGERS
@@ -243,15 +247,16 @@ final class Upgrade implements Command {
         return call.again(words.toArray(String[]::new));
     }
 
+    private static List<String> drained(List<NodeSummary> nodes, List<Machine> among) {
+        return nodes.stream()
+                .filter(node -> node.availability().equals("drain"))
+                .map(NodeSummary::hostname)
+                .filter(name -> among.stream().anyMatch(machine -> machine.name().equals(name)))
+                .toList();
+    }
+
     /// An upgrade gives each node back the availability that it had, also to one that was drained by hand for it.
-    private static void remindOfDrained(Call call, List<NodeSummary> nodes) {
-        List<String> drained =
-                nodes.stream()
-                        .filter(node ->
-                                node.availability().equals("drain")
-                                        && call.arguments().contains(node.hostname()))
-                        .map(NodeSummary::hostname)
-                        .toList();
+    private static void remindOfDrained(Call call, List<String> drained) {
         if (!drained.isEmpty()) {
             call.out()
                     .warn(
