@@ -1,18 +1,14 @@
 package belt.operations.clusterfile;
 
 import belt.core.BeltException;
-import belt.core.FileFailure;
 import belt.core.NodePattern;
 import belt.core.ShellWords;
-import belt.core.TextFile;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
 import belt.operations.cluster.PoolRequest;
 import belt.operations.cluster.Providers;
-import belt.operations.file.FileProblem;
+import belt.operations.file.OperatorFile;
 import belt.provision.system.SystemRelease;
-import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,17 +48,7 @@ public final class ClusterFileReader {
     /// @param maxNames how many names a pattern may make
     /// @throws BeltException.InvalidInput if the file cannot be read or says something that cannot be
     public static ClusterFile read(Path file, int maxNames) {
-        try {
-            return parse(file.toString(), TextFile.read(file), maxNames);
-        } catch (NoSuchFileException e) {
-            throw new BeltException.InvalidInput(
-                    FileProblem.UNREADABLE, "file " + file + " does not exist", e);
-        } catch (IOException e) {
-            throw new BeltException.InvalidInput(
-                    FileProblem.UNREADABLE,
-                    "file " + file + " cannot be read: " + FileFailure.reason(e),
-                    e);
-        }
+        return parse(file.toString(), OperatorFile.text(file), maxNames);
     }
 
     /// With the usual limit of names.

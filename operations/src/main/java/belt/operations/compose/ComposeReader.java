@@ -7,6 +7,7 @@ import belt.core.TextFile;
 import belt.core.yaml.YamlProblem;
 import belt.operations.file.Compose;
 import belt.operations.file.FileProblem;
+import belt.operations.file.OperatorFile;
 import belt.operations.invocation.Environment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -103,7 +104,7 @@ public final class ComposeReader {
 
     private String text(String file) {
         if (!file.equals("-")) {
-            return Project.text(base.resolve(file));
+            return OperatorFile.text(base.resolve(file));
         }
         try {
             return TextFile.decode("-", environment.in().readAllBytes());

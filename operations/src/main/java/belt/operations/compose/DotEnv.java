@@ -2,6 +2,7 @@ package belt.operations.compose;
 
 import belt.core.BeltException;
 import belt.core.yaml.YamlProblem;
+import belt.operations.file.OperatorFile;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -28,7 +29,7 @@ final class DotEnv {
 
     private DotEnv(Path file, Variables known) {
         this.file = file;
-        this.text = Project.text(file);
+        this.text = OperatorFile.text(file);
         this.variables = known.orElse(name -> Optional.ofNullable(read.get(name))).inFile();
     }
 

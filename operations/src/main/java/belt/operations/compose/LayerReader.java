@@ -6,6 +6,7 @@ import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlProblem;
 import belt.operations.file.Compose;
 import belt.operations.file.FileProblem;
+import belt.operations.file.OperatorFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -227,7 +228,7 @@ final class LayerReader {
                     documents(
                                     document.project().at(path.resolveSibling("")),
                                     path.toString(),
-                                    Project.text(path))
+                                    OperatorFile.text(path))
                             .getFirst();
         }
         Map<String, YamlNode> services = source.section(SERVICES);
@@ -274,7 +275,7 @@ final class LayerReader {
         var layers = new ArrayList<Layer>();
         for (Path file : files) {
             enter(file.toString(), part);
-            layers.addAll(read(project, file.toString(), Project.text(file)));
+            layers.addAll(read(project, file.toString(), OperatorFile.text(file)));
             open.removeLast();
         }
         Map<String, Object> content =

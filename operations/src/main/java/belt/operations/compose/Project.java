@@ -1,12 +1,7 @@
 package belt.operations.compose;
 
 import belt.core.BeltException;
-import belt.core.FileFailure;
-import belt.core.TextFile;
-import belt.operations.file.FileProblem;
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -46,20 +41,5 @@ record Project(Tool tool, Path folder, Variables variables, Findings findings) {
                                 ? home + path.substring(1)
                                 : home + "/" + path.substring(1))
                 .normalize();
-    }
-
-    /// @throws BeltException.InvalidInput if it cannot be read
-    static String text(Path file) {
-        try {
-            return TextFile.read(file);
-        } catch (NoSuchFileException e) {
-            throw new BeltException.InvalidInput(
-                    FileProblem.UNREADABLE, "file " + file + " does not exist", e);
-        } catch (IOException e) {
-            throw new BeltException.InvalidInput(
-                    FileProblem.UNREADABLE,
-                    "file " + file + " cannot be read: " + FileFailure.reason(e),
-                    e);
-        }
     }
 }
