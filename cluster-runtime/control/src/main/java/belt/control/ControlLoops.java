@@ -9,6 +9,7 @@ import belt.control.loop.LoopThread;
 import belt.control.loop.Outbox;
 import belt.control.orchestrator.Orchestrator;
 import belt.control.reaper.Reaper;
+import belt.control.schedule.JobSchedules;
 import belt.control.scheduler.Scheduler;
 import belt.store.Proposer;
 import belt.store.Store;
@@ -48,6 +49,7 @@ public final class ControlLoops implements AutoCloseable {
                 driver(store, proposer, clock, outbox -> new Scheduler(outbox, clock, placements)),
                 driver(store, proposer, clock, outbox -> new Reaper(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new ConstraintEnforcer(outbox, clock)),
+                driver(store, proposer, clock, outbox -> new JobSchedules(outbox, clock)),
                 driver(store, proposer, clock, IngressNetwork::new),
                 driver(store, proposer, clock, RootRotationReconciler::new));
     }

@@ -1,7 +1,9 @@
 package belt.model;
 
 import belt.core.Secret;
+import belt.core.schedule.Schedule;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// What the user wants to run.
@@ -85,5 +87,10 @@ public record ServiceSpec(
     /// Whether both specs are equal apart from the credentials.
     public boolean asksForTheSameAs(ServiceSpec other) {
         return equals(other.withRegistryAuth(registryAuth));
+    }
+
+    /// When it runs, if it is a job that has a schedule.
+    public Optional<Schedule> schedule() {
+        return mode.isJob() ? Schedule.find(labels) : Optional.empty();
     }
 }

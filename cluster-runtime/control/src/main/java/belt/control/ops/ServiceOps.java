@@ -138,10 +138,13 @@ public final class ServiceOps {
         }
     }
 
-    /// Every change of a job starts a new run, without a rolling update.
+    /// Every change of a job starts a new run, without a rolling update; of one with a schedule only a forced update does.
     private static Service changed(Service before, ServiceSpec spec) {
         Service after = withSpec(before, spec);
-        return spec.mode().isJob() ? after.withNextRun() : after;
+        boolean forced = spec.task().forceUpdate() > before.spec().task().forceUpdate();
+        return spec.mode().isJob() && (forced || spec.schedule().isEmpty())
+                ? after.withNextRun()
+                : after;
     }
 
     /// A service with a new spec, for which a new update starts. The same spec again, with other credentials or not,

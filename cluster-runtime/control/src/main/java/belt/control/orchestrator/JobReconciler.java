@@ -31,6 +31,9 @@ final class JobReconciler {
     }
 
     void reconcile(ServiceSlots slots, ServiceMode.ReplicatedJob job) {
+        if (awaitsFirstRun(slots)) {
+            return;
+        }
         endFormerRuns(slots);
         Set<Long> begun = new HashSet<>();
         long running = 0;
@@ -58,11 +61,18 @@ final class JobReconciler {
     }
 
     void reconcile(ServiceSlots slots) {
+        if (awaitsFirstRun(slots)) {
+            return;
+        }
         endFormerRuns(slots);
         Set<SlotKey> keys = new LinkedHashSet<>();
         orchestratorState.nodes().forEach(node -> keys.add(new SlotKey(0, node.id())));
         slots.slots().forEach(slot -> keys.add(slot.key()));
         keys.forEach(key -> look(slots, key));
+    }
+
+    private static boolean awaitsFirstRun(ServiceSlots slots) {
+        return slots.service().jobIteration() == 0 && slots.service().spec().schedule().isPresent();
     }
 
     private void look(ServiceSlots slots, SlotKey key) {

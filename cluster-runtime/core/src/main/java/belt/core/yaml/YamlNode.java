@@ -135,7 +135,7 @@ public sealed interface YamlNode {
         return entriesBesides("", known);
     }
 
-    /// As {@link #entries}, without the keys that start with `beginning`; an empty one excludes none.
+    /// As {@link #entries}, without the keys that start with `beginning` and are not known; an empty one excludes none.
     default Map<String, YamlNode> entriesBesides(String beginning, Collection<String> known) {
         if (!(this instanceof Mapping mapping)) {
             throw bad(YamlProblem.BAD_VALUE, "expected keys and values, found " + kind());
@@ -143,7 +143,7 @@ public sealed interface YamlNode {
         var entries = new LinkedHashMap<String, YamlNode>();
         for (Pair pair : mapping.pairs()) {
             String name = pair.key().text();
-            if (!beginning.isEmpty() && name.startsWith(beginning)) {
+            if (!beginning.isEmpty() && name.startsWith(beginning) && !known.contains(name)) {
                 continue;
             }
             if (!known.isEmpty() && !known.contains(name)) {

@@ -1,5 +1,6 @@
 package belt.http.check;
 
+import belt.core.schedule.Schedule;
 import belt.http.dto.Rpc;
 import belt.http.server.ApiError;
 import belt.model.EndpointMode;
@@ -37,6 +38,7 @@ public final class ServiceCheck {
         name(spec.name());
         TaskCheck.check(spec.task());
         mode(spec);
+        schedule(spec);
         update(spec.update());
         update(spec.rollback());
         endpoint(spec.endpoint());
@@ -89,6 +91,19 @@ public final class ServiceCheck {
                 };
         if (job && spec.update() != null) {
             throw Rpc.invalidArgument("Jobs may not have an update config");
+        }
+    }
+
+    private static void schedule(ServiceSpec spec) {
+        try {
+            if (Schedule.of(spec.labels()).isPresent() && !spec.mode().isJob()) {
+                throw Rpc.invalidArgument(
+                        "only a job can have the label "
+                                + Schedule.CRON
+                                + ": use the mode replicated-job or global-job");
+            }
+        } catch (IllegalArgumentException e) {
+            throw Rpc.invalidArgument(String.valueOf(e.getMessage()));
         }
     }
 

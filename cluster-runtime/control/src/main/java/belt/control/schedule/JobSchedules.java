@@ -1,0 +1,132 @@
+package belt.control.schedule;
+
+import belt.control.loop.ControlLoop;
+import belt.control.loop.Outbox;
+import belt.core.schedule.Schedule;
+import belt.model.Service;
+import belt.model.ServiceId;
+import belt.model.TaskState;
+import belt.store.Action;
+import belt.store.Change;
+import belt.store.Store;
+import belt.store.Watch;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Starts the runs of scheduled jobs.
+///
+/// A run is due at the schedule's first time after the service was last written. Starting a run writes the service, on the condition
+/// that nobody else has, and so does leaving one out. So a time is used once whoever leads, and times that passed without a leader
+/// become one late run.
+public final class JobSchedules implements ControlLoop {
+    private static final Logger LOG = LoggerFactory.getLogger(JobSchedules.class);
+
+    /// How often a run that waits for the last one looks again.
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /// @param service as it was when the time was computed
+    private record Next(Service service, Schedule schedule, Instant at) {}
+
+    private final Outbox outbox;
+    private final InstantSource clock;
+    private final Map<ServiceId, Next> jobs = new HashMap<>();
+    private @Nullable Store store;
+
+    public JobSchedules(Outbox outbox, InstantSource clock) {
+        this.outbox = outbox;
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return "schedules";
+    }
+
+    @Override
+    public Watch open(Store opened) {
+        store = opened;
+        jobs.clear();
+        return opened.watch(view -> view.services().forEach(this::follow), Change.OfService.class);
+    }
+
+    @Override
+    public void observe(List<Change> changes) {
+        for (Change change : changes) {
+            if (change instanceof Change.OfService(var before, var after)) {
+                if (before != null) {
+                    jobs.remove(before.id());
+                }
+                if (after != null) {
+                    follow(after);
+                }
+            }
+        }
+    }
+
+    private void follow(Service service) {
+        service.spec()
+                .schedule()
+                .ifPresent(schedule ->
+                        jobs.put(
+                                service.id(),
+                                new Next(
+                                        service,
+                                        schedule,
+                                        schedule.after(service.meta().updatedAt()))));
+    }
+
+    @Override
+    public void decide() {
+        Instant now = clock.instant();
+        for (Next next : List.copyOf(jobs.values())) {
+            if (next.at().isAfter(now)) {
+                continue;
+            }
+            Service job = next.service();
+            Schedule.Overlap overlap = next.schedule().overlap();
+            if (overlap == Schedule.Overlap.REPLACE || !isRunning(job)) {
+                LOG.info("starting a scheduled run of job {}", job.spec().name());
+                write(job.withNextRun());
+            } else if (overlap == Schedule.Overlap.SKIP) {
+                LOG.warn(
+                        "skipping a scheduled run of job {}: the last one has not ended",
+                        job.spec().name());
+                write(job);
+            } else {
+                jobs.put(job.id(), new Next(job, next.schedule(), now.plus(INTERVAL)));
+            }
+        }
+    }
+
+    /// The job returns to the loop with this change, or with the one that it conflicts with.
+    private void write(Service job) {
+        jobs.remove(job.id());
+        outbox.propose(List.of(new Action.PutService(job, job.meta().version())), _ -> {});
+    }
+
+    /// A task that waits for a node or for its next attempt does not count: it would hold back all later runs.
+    private boolean isRunning(Service job) {
+        return Objects.requireNonNull(store)
+                .read(view ->
+                        view.tasksOf(job.id()).stream()
+                                .anyMatch(task ->
+                                        task.number() != 0
+                                                && !task.state().terminal()
+                                                && task.desired() != TaskState.READY
+                                                && !task.desired().after(TaskState.COMPLETE)));
+    }
+
+    @Override
+    public @Nullable Instant due() {
+        return jobs.values().stream().map(Next::at).min(Comparator.naturalOrder()).orElse(null);
+    }
+}
