@@ -530,6 +530,29 @@ public final class ClusterClient implements AutoCloseable {
                 spec);
     }
 
+    /// Whether a secret or config has this content. Changes nothing: a secret is sent as an update of a version that never exists, and the
+    /// cluster compares the content before the version.
+    ///
+    /// @param data in Base64
+    public boolean hasContent(SharedFile file, String data) {
+        if (file.kind() == SharedFile.Kind.CONFIG) {
+            return file.data().equals(data);
+        }
+        try {
+            post(
+                    file.kind().path() + "/" + word(file.id()) + "/update?version=0",
+                    JsonObject.empty()
+                            .put(file.name(), "Name")
+                            .put(file.labels(), "Labels")
+                            .put(data, "Data"));
+            return true;
+        } catch (BeltException.Conflict | BeltException.MissingCredentials _) {
+            return true; // who may only read cannot learn more
+        } catch (BeltException.InvalidInput _) {
+            return false;
+        }
+    }
+
     public void removeFile(SharedFile.Kind kind, String id) {
         wire.ask("DELETE", kind.path() + "/" + word(id), NOTHING);
     }

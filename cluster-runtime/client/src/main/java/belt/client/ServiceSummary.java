@@ -1,8 +1,10 @@
 package belt.client;
 
 import belt.core.Words;
+import belt.core.schedule.Schedule;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// A service.
 ///
@@ -70,10 +72,25 @@ public record ServiceSummary(
         return job ? "a job, " + Words.count(count, "run") : Words.count(count, "replica");
     }
 
+    public boolean isJob() {
+        return mode.endsWith("-job");
+    }
+
+    /// When it runs, if it is a job that has a schedule.
+    public Optional<Schedule> schedule() {
+        return isJob() ? Schedule.find(labels()) : Optional.empty();
+    }
+
+    /// Whether it has a schedule, and its first time has not come yet.
+    public boolean awaitsFirstRun() {
+        return schedule().isPresent() && document.number("JobStatus", "JobIteration", "Index") == 0;
+    }
+
     /// Tasks that still have to start, or, for a job, to complete. Only in lists.
     public long missing() {
         return switch (mode) {
-            case "replicated-job", "global-job" -> completions() - completed();
+            case "replicated-job", "global-job" ->
+                    awaitsFirstRun() ? 0 : completions() - completed();
             default -> Math.max(0, desired - running);
         };
     }

@@ -131,6 +131,9 @@ public final class ComposeReader {
                 .removeIf(each ->
                         LayerReader.mayBeTemplate(each.getKey()) && !each.getValue().has("image"));
         List<String> left = withoutProfiles(project.variables(), services);
+        var unawaited = new ArrayList<String>();
+        services.forEach((name, service) -> ImpliedJob.ifScheduled(compose.place(name), service));
+        DependsOn.settle(services, unawaited);
         var kept = new LinkedHashMap<String, Object>();
         services.forEach((name, service) -> {
             References.check(compose, name, service, findings.unset());
@@ -145,6 +148,7 @@ public final class ComposeReader {
         say(notices, "a stack does without ", findings.ignored());
         say(notices, "left out, since no profile of theirs is in COMPOSE_PROFILES: ", left);
         say(notices, "not set, and empty in the file: ", findings.unset());
+        notices.addAll(unawaited);
         open(services, notices);
         say(notices, "docker stack deploy would read this differently: ", findings.unlikeStack());
         return new Compose(content, findings.places(), notices);

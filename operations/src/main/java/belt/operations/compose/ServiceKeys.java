@@ -226,6 +226,7 @@ final class ServiceKeys {
                                             "registry",
                                             Shape.TEXT))),
                     entry("deploy", DEPLOY),
+                    entry(ExtensionKeys.KEY, ExtensionKeys.SERVICE),
                     entry("profiles", Shape.TEXTS),
                     entry("scale", Shape.COUNT),
                     entry("cpus", Shape.CPUS),
@@ -238,7 +239,7 @@ final class ServiceKeys {
             List.of(
                     """
                     annotations attach blkio_config build cgroup cgroup_parent cgroupns_mode container_name cpu_rt_period cpu_rt_runtime
-                    depends_on develop device_cgroup_rules devices domainname expose external_links gpus group_add ipc label_file links
+                    develop device_cgroup_rules devices domainname expose external_links gpus group_add ipc label_file links
                     mac_address mem_swappiness models network_mode no_new_privileges oom_kill_disable pid platform post_start pre_start
                     pre_stop privileged pull_policy pull_refresh_after runtime security_opt storage_opt use_api_socket userns_mode uts
                     """
@@ -266,6 +267,7 @@ final class ServiceKeys {
     private static Map<String, Shape> all() {
         var all = new HashMap<>(USED);
         all.put("extends", _ -> Map.of()); // read by LayerReader
+        all.put(DependsOn.KEY, DependsOn::read);
         IGNORED.forEach(key -> all.put(key, Shape.IGNORED));
         REFUSED.forEach((key, advice) -> all.put(key, part -> refuse(part, key, advice)));
         return all;

@@ -150,7 +150,7 @@ interface Shape {
         };
     }
 
-    /// Known keys; one without a value counts as left out, one that begins with `x-` is ignored.
+    /// Known keys; one without a value counts as left out, any other that begins with `x-` is ignored.
     static Shape keys(Map<String, Shape> shapes) {
         return part -> {
             var all = new LinkedHashMap<String, Object>();

@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -27,6 +28,8 @@ public final class Convergence {
     private static final Duration MONITOR = Duration.ofSeconds(5);
     private static final Set<String> OVER =
             Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned");
+
+    private static final Set<String> STARTED = Set.of("starting", "running", "complete", "failed");
 
     /// The progress of a service.
     ///
@@ -94,6 +97,35 @@ public final class Convergence {
         }
     }
 
+    /// Waits until a service is as far as another one needs it, without the monitor time.
+    ///
+    /// @param changed whether it was changed just now: then a rollback is a failure
+    /// @throws BeltException as {@link #await}
+    public void await(Dependency dependency, boolean changed) throws InterruptedException {
+        var wait = new Wait(dependency.service(), Instant.MAX);
+        new Polling(invocation)
+                .require(
+                        dependency.text(),
+                        CoreProblem.DEADLINE,
+                        () -> {
+                            ClusterClient client = apis.manager().client();
+                            ServiceSummary now = client.requireService(dependency.service());
+                            if (changed && now.updateState().startsWith("rollback")) {
+                                var problem =
+                                        new BeltException.OperationFailed(
+                                                ServiceProblem.DOES_NOT_RUN,
+                                                "the update of " + now.name() + " was rolled back");
+                                Stalled.lastFailure(client, now).ifPresent(problem::withDetail);
+                                throw problem.withRemedy("belt why " + now.name());
+                            }
+                            return dependency.condition() == Dependency.Condition.SERVICE_STARTED
+                                            && tasks(client, now).stream()
+                                                    .anyMatch(task ->
+                                                            STARTED.contains(task.state().word()))
+                                    || wait.isOver(client, Progress.NONE);
+                        });
+    }
+
     /// Waiting for one service.
     private final class Wait {
         private final String service;
@@ -117,10 +149,15 @@ public final class Convergence {
         boolean isOver(ClusterClient client, Progress progress) {
             ServiceSummary now = client.requireService(service);
             name = now.name();
-            List<TaskSummary> tasks =
-                    client.tasks(
-                            Map.of("service", List.of(now.id()), "_up-to-date", List.of("true")));
-            if (JobRun.isJob(now)) {
+            List<TaskSummary> tasks = tasks(client, now);
+            Optional<String> next = JobRun.findNext(now);
+            if (next.isPresent()) {
+                if (begun.equals(Instant.MIN)) {
+                    progress.done(name, next.get());
+                }
+                return true;
+            }
+            if (now.isJob()) {
                 checkUpdate(client, now);
                 return isDone(client, now, JobRun.of(now, tasks), progress);
             }
@@ -189,6 +226,12 @@ public final class Convergence {
             before = complete;
             return complete && until.passed();
         }
+    }
+
+    /// Those of its present spec.
+    static List<TaskSummary> tasks(ClusterClient client, ServiceSummary service) {
+        return client.tasks(
+                Map.of("service", List.of(service.id()), "_up-to-date", List.of("true")));
     }
 
     private static Duration monitor(ServiceSummary service) {

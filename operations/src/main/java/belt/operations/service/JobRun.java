@@ -2,9 +2,13 @@ package belt.operations.service;
 
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /// The progress of a job's present run. Its tasks are meant to end.
 ///
@@ -14,10 +18,8 @@ import java.util.Map;
 /// @param error why one failed; empty if no task reports an error
 public record JobRun(long completed, long wanted, List<TaskSummary> open, String error) {
     private static final String COMPLETE = "complete";
-
-    static boolean isJob(ServiceSummary service) {
-        return service.mode().endsWith("-job");
-    }
+    private static final DateTimeFormatter NEXT =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm VV", Locale.ROOT);
 
     /// @param tasks all of the service's present version
     static JobRun of(ServiceSummary service, List<TaskSummary> tasks) {
@@ -41,6 +43,19 @@ public record JobRun(long completed, long wanted, List<TaskSummary> open, String
         return new JobRun(completed, wanted(service, places.size()), open, error);
     }
 
+    /// When a job with a schedule runs next, in words.
+    public static Optional<String> findNext(ServiceSummary service) {
+        return service.schedule()
+                .map(schedule ->
+                        "next run at "
+                                + NEXT.format(
+                                        schedule.after(
+                                                        Instant.parse(
+                                                                service.document()
+                                                                        .text("UpdatedAt")))
+                                                .atZone(schedule.zone())));
+    }
+
     private static boolean isDone(Map<String, Boolean> places, String place) {
         return places.getOrDefault(place, false);
     }
@@ -60,6 +75,11 @@ public record JobRun(long completed, long wanted, List<TaskSummary> open, String
             return service.document().has(path) ? service.document().number(path) : 1;
         }
         return places == 0 ? -1 : places;
+    }
+
+    /// Whether a task has failed and no other one will be tried.
+    boolean failed() {
+        return !open.isEmpty() && open.stream().allMatch(task -> task.desired().equals("shutdown"));
     }
 
     boolean complete() {

@@ -34,6 +34,7 @@ record ServiceForm(String stack, String key, JsonObject service, Compose compose
     JsonObject spec() {
         JsonObject deploy = service.object("deploy");
         Map<String, String> labels = StackSpec.labelled(stack, deploy.textMap("labels"));
+        labels.putAll(ExtensionLabels.of(service));
         if (!stack.isEmpty()) {
             labels.put(StackSpec.IMAGE_LABEL, service.text("image"));
         }

@@ -7,7 +7,9 @@ import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.client.SharedFile.Kind;
+import belt.core.schedule.Schedule;
 import belt.operations.plan.PlannedChange;
+import belt.operations.service.Dependency;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -73,6 +75,7 @@ public record StackPlan(String stack, List<StackStep> steps) {
                     .forEach((name, spec) -> steps.add(file(kind, name, spec, live, leftovers)));
         }
         steps.addAll(services(wanted, live, leftovers));
+        steps.addAll(FileVersions.removals(wanted, live, steps));
         if (leftovers == Leftovers.REMOVE_OWN) {
             removals(live, own, wanted, steps);
         }
@@ -196,13 +199,18 @@ public record StackPlan(String stack, List<StackStep> steps) {
                         .collect(
                                 Collectors.toMap(
                                         NetworkSummary::id, NetworkSummary::name, (a, _) -> a));
-        var first = new ArrayList<StackStep>();
-        var then = new ArrayList<StackStep>();
+        var steps = new LinkedHashMap<String, StackStep>();
+        var first = new ArrayList<String>();
+        var all = new ArrayList<StackStep>();
         wanted.services()
                 .forEach((name, spec) -> {
                     ServiceSummary before = live.service(name).orElse(null);
+                    if (before != null && becomesJob(wanted, before, spec)) {
+                        all.add(new StackStep.RemoveService(before.id(), name));
+                        before = null;
+                    }
                     if (before == null) {
-                        then.add(new StackStep.CreateService(name, marked(spec, leftovers)));
+                        steps.put(name, new StackStep.CreateService(name, marked(spec, leftovers)));
                         return;
                     }
                     List<String> differences =
@@ -211,22 +219,27 @@ public record StackPlan(String stack, List<StackStep> steps) {
                                             new ServiceDocument(spec),
                                             networks)
                                     .changes();
-                    if (differences.isEmpty()) {
-                        then.add(new StackStep.Keep("service", name, ""));
-                        return;
-                    }
-                    Set<String> given = new HashSet<>(StackChecks.ports(before.spec()));
-                    given.removeAll(StackChecks.ports(spec));
-                    (given.isEmpty() ? then : first)
-                            .add(
-                                    new StackStep.UpdateService(
+                    steps.put(
+                            name,
+                            differences.isEmpty()
+                                    ? new StackStep.Keep("service", name, "")
+                                    : new StackStep.UpdateService(
                                             before.id(),
                                             name,
                                             marked(spec, leftovers),
                                             differences));
+                    if (!StackChecks.ports(spec).containsAll(StackChecks.ports(before.spec()))) {
+                        first.add(name);
+                    }
                 });
-        first.addAll(then);
-        return first;
+        all.addAll(DeployOrder.of(wanted, steps, first));
+        return all;
+    }
+
+    /// A service cannot change its mode, and these become jobs although the file names none.
+    private static boolean becomesJob(StackSpec wanted, ServiceSummary before, JsonObject spec) {
+        return !before.isJob()
+                && (spec.has("Labels", Schedule.CRON) || wanted.isAwaitedJob(before.name()));
     }
 
     /// Objects that another service still uses stay, even if `up` made them.
@@ -235,7 +248,7 @@ public record StackPlan(String stack, List<StackStep> steps) {
         LiveStack ours = marked(own).without(used(live, wanted.name(), wanted.services().keySet()));
         for (Kind kind : Kind.values()) {
             for (SharedFile file : ours.files().getOrDefault(kind, List.of())) {
-                if (!wanted.files().getOrDefault(kind, Map.of()).containsKey(file.name())) {
+                if (!FileVersions.isOf(wanted, file)) {
                     steps.add(new StackStep.RemoveFile(kind, file.id(), file.name()));
                 }
             }
@@ -245,6 +258,28 @@ public record StackPlan(String stack, List<StackStep> steps) {
                 steps.add(new StackStep.RemoveNetwork(network.id(), network.name()));
             }
         }
+    }
+
+    /// Names of the services that some steps create or change.
+    static List<String> deployed(List<StackStep> steps) {
+        return steps.stream()
+                .filter(step ->
+                        step instanceof StackStep.CreateService
+                                || step instanceof StackStep.UpdateService)
+                .map(step -> step.planned().name())
+                .toList();
+    }
+
+    /// For a caller that does not want to wait: the order stays, and so do the waits for health and completion.
+    public StackPlan detached() {
+        return new StackPlan(
+                stack,
+                steps.stream()
+                        .filter(step ->
+                                !(step instanceof StackStep.Await wait
+                                        && wait.dependency().condition()
+                                                == Dependency.Condition.SERVICE_STARTED))
+                        .toList());
     }
 
     /// Names of services to remove.
@@ -289,6 +324,7 @@ public record StackPlan(String stack, List<StackStep> steps) {
             case StackStep.RemoveService _,
                     StackStep.RemoveFile _,
                     StackStep.RemoveNetwork _,
+                    StackStep.Await _,
                     StackStep.UnlikeNetwork _,
                     StackStep.Keep _ ->
                     Stream.empty();

@@ -9,10 +9,14 @@ import belt.core.Secret;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.invocation.Invocation;
+import belt.operations.service.Convergence;
+import belt.operations.service.Dependency;
+import belt.operations.service.FailedJobs;
 import belt.operations.service.ResourceKind;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 
 /// Carries a stack's plan out. If the cluster refuses an object, everything that this run made is removed, so that a
@@ -50,12 +54,48 @@ public final class StackRun {
             }
             for (StackStep step : plan.steps()) {
                 invocation.interrupts().check();
-                run(step, made);
+                if (step instanceof StackStep.Await wait) {
+                    made.clear(); // what has failed stays, with its logs
+                    await(wait, plan);
+                } else {
+                    run(step, made);
+                }
             }
         } catch (BeltException.InvalidInput
                 | BeltException.Conflict
                 | BeltException.OperationFailed e) {
             throw undone(e, made);
+        }
+    }
+
+    private void await(StackStep.Await wait, StackPlan plan) throws InterruptedException {
+        Dependency dependency = wait.dependency();
+        boolean changed = StackPlan.deployed(plan.steps()).contains(dependency.service());
+        if (!changed && FailedJobs.retry(manager(), dependency.service())) {
+            invocation
+                    .out()
+                    .say("the last run of " + dependency.service() + " failed: running it again");
+        }
+        try {
+            new Convergence(invocation, apis).await(dependency, changed);
+        } catch (BeltException.OperationFailed | BeltException.StillRunning e) {
+            if (!dependency.required()) {
+                invocation
+                        .out()
+                        .warn(
+                                wait.before()
+                                        + " continues without "
+                                        + dependency.service()
+                                        + ": "
+                                        + e.getMessage());
+                return;
+            }
+            List<StackStep> rest =
+                    plan.steps().subList(plan.steps().indexOf(wait), plan.steps().size());
+            throw e.withDetail(
+                    e.detail().map(detail -> detail + "\n").orElse("")
+                            + "not deployed: "
+                            + String.join(", ", StackPlan.deployed(rest)));
         }
     }
 
@@ -107,7 +147,7 @@ public final class StackRun {
                                             + each.name()
                                             + " stays as it is: "
                                             + each.difference());
-            case StackStep.RepeatFile _, StackStep.Keep _ -> {}
+            case StackStep.RepeatFile _, StackStep.Await _, StackStep.Keep _ -> {}
             case StackStep.CreateService(_, var spec) -> {
                 String id =
                         manager.createService(

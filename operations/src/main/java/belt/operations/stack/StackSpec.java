@@ -11,6 +11,7 @@ import belt.core.yaml.YamlProblem;
 import belt.operations.file.Compose;
 import belt.operations.file.FileProblem;
 import belt.operations.invocation.Environment;
+import belt.operations.service.Dependency;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -101,6 +103,32 @@ public record StackSpec(
     /// Whether an object with these labels belongs to the stack.
     public boolean has(Map<String, String> labels) {
         return LiveStack.belongs(labels, name);
+    }
+
+    /// What a service waits for. A job with a schedule is not waited for.
+    List<Dependency> dependencies(String service) {
+        JsonObject all =
+                compose.content()
+                        .object("services", service.substring(name.length() + 1), "depends_on");
+        return all.members().keySet().stream()
+                .filter(key -> !compose.content().has("services", key, "x-belt", "schedule"))
+                .map(key ->
+                        new Dependency(
+                                scoped(name, key),
+                                Dependency.Condition.valueOf(
+                                        all.text(key, "condition").toUpperCase(Locale.ROOT)),
+                                !all.has(key, "required") || all.flag(key, "required")))
+                .toList();
+    }
+
+    /// Whether a service is a job because another one waits for its end.
+    boolean isAwaitedJob(String service) {
+        return services.keySet().stream()
+                .flatMap(each -> dependencies(each).stream())
+                .anyMatch(each ->
+                        each.service().equals(service)
+                                && each.condition()
+                                        == Dependency.Condition.SERVICE_COMPLETED_SUCCESSFULLY);
     }
 
     /// Names of images as the files have them.

@@ -6,6 +6,7 @@ import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.client.SharedFile.Kind;
 import belt.operations.plan.PlannedChange;
+import belt.operations.service.Dependency;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,6 +74,14 @@ public sealed interface StackStep {
         @Override
         public PlannedChange planned() {
             return PlannedChange.update("service", name, "").with(differences);
+        }
+    }
+
+    /// @param before the first service that needs it
+    record Await(Dependency dependency, String before) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.keep("wait", "", "until " + dependency.text());
         }
     }
 

@@ -14,6 +14,7 @@ import belt.operations.file.Compose;
 import belt.operations.file.FileProblem;
 import belt.operations.invocation.Invocation;
 import belt.operations.plan.PlannedChange;
+import belt.operations.stack.FileVersions;
 import belt.operations.stack.Images;
 import belt.operations.stack.LiveStack;
 import belt.operations.stack.RegistryLogins;
@@ -204,7 +205,10 @@ public final class ComposePart {
         if (spec.isPresent()) {
             StackSpec resolved =
                     new Images(invocation, manager, logins)
-                            .resolve(spec.get(), live, Images.Resolve.CHANGED);
+                            .resolve(
+                                    FileVersions.resolve(spec.get(), live, manager::hasContent),
+                                    live,
+                                    Images.Resolve.CHANGED);
             plans.add(StackPlan.of(resolved, others(live, plans), StackPlan.Leftovers.REMOVE_OWN));
         }
         return plans;

@@ -10,6 +10,7 @@ import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.Words;
 import belt.operations.invocation.Risks;
+import belt.operations.service.JobRun;
 import belt.operations.state.StateProblem;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -164,8 +165,12 @@ public final class Explainer {
                         .filter(task -> task.running() && task.desired().equals("running"))
                         .count();
         String state =
-                service.mode().endsWith("job")
-                        ? service.running() + " running, " + complete + " complete"
+                service.isJob()
+                        ? service.running()
+                                + " running, "
+                                + complete
+                                + " complete"
+                                + JobRun.findNext(service).map(next -> "; " + next).orElse("")
                         : running
                                 + " of "
                                 + Words.count(Math.toIntExact(service.desired()), "task")
@@ -191,6 +196,7 @@ public final class Explainer {
             List<TaskSummary> tasks) {
         boolean nowhere =
                 service.mode().startsWith("global")
+                        && !service.awaitsFirstRun()
                         && service.desired() == 0
                         && tasks.stream().noneMatch(task -> task.desired().equals("complete"));
         List<NodeVerdict> verdicts =
@@ -204,7 +210,7 @@ public final class Explainer {
                         : tasks.stream().filter(task -> !Reasons.hasFailed(task)).toList();
         var reasons = new ArrayList<>(Reasons.ofTasks(telling, task -> name(task) + on(task)));
         List<TaskSummary> ended =
-                service.mode().endsWith("job") || !verdicts.isEmpty() || service.missing() == 0
+                service.isJob() || !verdicts.isEmpty() || service.missing() == 0
                         ? List.of()
                         : tasks.stream()
                                 .filter(task -> task.state().word().equals("complete"))

@@ -35,7 +35,7 @@ public final class ServiceTable {
 
     private static String replicas(ServiceSummary service) {
         String tasks = service.running() + "/" + service.desired();
-        return service.mode().endsWith("-job")
+        return service.isJob()
                 ? tasks + " (" + service.completed() + "/" + service.completions() + " completed)"
                 : tasks;
     }

@@ -14,6 +14,7 @@ import belt.core.Secret;
 import belt.operations.api.Apis;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.relocation.Forecast;
+import belt.operations.stack.FileVersions;
 import belt.operations.stack.Images;
 import belt.operations.stack.LiveStack;
 import belt.operations.stack.RegistryLogins;
@@ -60,14 +61,15 @@ final class StackDeploy implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         String name = stackName(call.argument(0));
-        StackSpec wanted = StackSpec.of(name, compose.read(call), call.io().environment());
+        StackSpec read = StackSpec.of(name, compose.read(call), call.io().environment());
         Apis apis = call.apis();
         ClusterClient manager = apis.manager().client();
         Map<String, Secret> logins =
                 call.has(registryAuth)
-                        ? RegistryLogins.of(call.io().environment(), wanted)
+                        ? RegistryLogins.of(call.io().environment(), read)
                         : Map.of();
         LiveStack live = LiveStack.of(manager);
+        StackSpec wanted = FileVersions.resolve(read, live, manager::hasContent);
         StackPlan.Leftovers leftovers =
                 call.has(prune) ? StackPlan.Leftovers.PRUNE : StackPlan.Leftovers.KEEP;
         StackChecks.check(
@@ -75,7 +77,8 @@ final class StackDeploy implements Command {
         StackSpec resolved =
                 new Images(call.invocation(), manager, logins)
                         .resolve(wanted, live, call.get(resolve));
-        StackPlan plan = StackPlan.of(resolved, live, leftovers);
+        StackPlan whole = StackPlan.of(resolved, live, leftovers);
+        StackPlan plan = call.has(detach) ? whole.detached() : whole;
         return Execution.of(call, plan.planned())
                 .binding(plan.specs())
                 .showing(call.out()::announce)

@@ -1,0 +1,41 @@
+package belt.operations.compose;
+
+import belt.core.schedule.Cron;
+import belt.core.schedule.Schedule;
+import belt.core.yaml.YamlNode;
+import java.util.List;
+import java.util.Map;
+
+/// What may stand below `x-belt`: the things for which compose has no word. Docker's tools pass over the key.
+final class ExtensionKeys {
+    static final String KEY = "x-belt";
+
+    private static final Shape CRON =
+            part ->
+                    part.read(text -> {
+                        Cron.parse(text);
+                        return text;
+                    });
+
+    private static final Shape SCHEDULE =
+            Shape.keys(
+                    Map.of(
+                            "cron", CRON,
+                            "timezone", part -> part.read(text -> Schedule.zone(text).getId()),
+                            "overlap",
+                                    part ->
+                                            part.read(
+                                                    text -> Schedule.Overlap.parse(text).word())));
+
+    static final Shape SERVICE = Shape.keys(Map.of("schedule", ExtensionKeys::schedule));
+
+    private ExtensionKeys() {}
+
+    private static Object schedule(YamlNode part) {
+        if (!part.isMapping()) {
+            return Map.of("cron", CRON.read(part));
+        }
+        part.require(part.entries(List.of()), "cron");
+        return SCHEDULE.read(part);
+    }
+}
