@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// One cluster across the fake EC2, the fake DigitalOcean and an own server behind NAT, with managers at both clouds.
+@Tag("full")
 class AcrossSitesIT extends CloudClusterContract {
     private static final String SERVER = "basement";
     private static final String MARKER = "only-for-members";
@@ -109,14 +110,12 @@ class AcrossSitesIT extends CloudClusterContract {
     }
 
     @Test
-    @Tag("full")
     void theMonitorWorksAcrossSites() throws Exception {
         theMonitorReadsEveryNodeAndLetsOnlyTheOperatorIn();
     }
 
     @Test
     @UsesItUp
-    @Tag("full")
     void aServerThatIsTakenOutOfTheFileKeepsNothingOfTheCluster() throws Exception {
         assertThat(onServer(BELTS_THINGS))
                 .contains("belt-sites", "belt_guard", " table ", "lookup");

@@ -14,7 +14,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What holds for every cluster that `belt up` makes with default options at the fake clouds.
@@ -243,7 +242,6 @@ abstract class CloudClusterContract extends SharedCluster {
 
     @Test
     @Order(Order.DEFAULT + 1) // the others need not wait for tasks that move
-    @Tag("full")
     void aWorkerServesAgainAfterAStopAndAStart() throws Exception {
         ok("stop", "-y", WORKER);
         ok("start", "-y", WORKER);
