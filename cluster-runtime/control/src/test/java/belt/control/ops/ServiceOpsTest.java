@@ -117,4 +117,14 @@ class ServiceOpsTest {
                     .hasMessageContaining("update out of sequence");
         }
     }
+
+    /// Clients such as shepherd compare both to see whether their update changed anything.
+    @Test
+    void aSpecThatIsSentAgainBecomesThePreviousOne() {
+        ServiceId id = services.create(Specs.replicated("web", 1));
+        long specVersion = service(id).specVersion();
+        services.update(id, service(id).meta().version(), Specs.replicated("web", 1));
+        assertThat(service(id).previousSpec()).isEqualTo(service(id).spec());
+        assertThat(service(id).specVersion()).isEqualTo(specVersion);
+    }
 }

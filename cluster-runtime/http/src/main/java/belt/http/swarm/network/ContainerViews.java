@@ -60,16 +60,22 @@ public record ContainerViews(NetworkFinder finder, Engine engine, ApiHandler pas
         List<String> networks =
                 filters.all("network").stream().flatMap(each -> withStandIns(each, ids)).toList();
         Filters translated = filters.replacing(IS_TASK, List.of()).replacing("network", networks);
+        String given = exchange.query().text("limit");
+        int limit = !tasks.isEmpty() && given.matches("[0-9]{1,9}") ? Integer.parseInt(given) : 0;
         Stream<String> others =
                 Stream.of(exchange.rawQuery().split("&", -1))
-                        .filter(each -> !each.isEmpty() && !each.startsWith("filters="));
+                        .filter(each -> !each.isEmpty() && !each.startsWith("filters="))
+                        // a limit counts what is left after the filter, and includes ended
+                        // containers
+                        .filter(each -> limit == 0 || !each.matches("(limit|all)=.*"));
         Engine.Answer answer =
                 ask(
                         exchange,
                         Stream.concat(
                                         others,
                                         Stream.of(
-                                                "filters="
+                                                (limit == 0 ? "" : "all=1&")
+                                                        + "filters="
                                                         + NetworkFinder.encode(translated.text())))
                                 .collect(Collectors.joining("&")));
         if (answer.status() != 200) {
@@ -82,6 +88,7 @@ public record ContainerViews(NetworkFinder finder, Engine engine, ApiHandler pas
                                 tasks.isEmpty()
                                         || tasks.contains(
                                                 !NetworkAnswers.label(each, TASK_LABEL).isEmpty()))
+                        .limit(limit == 0 ? Long.MAX_VALUE : limit)
                         .map(each -> withClusterIds(each, ids))
                         .toList();
         exchange.send(200, "application/json", new Json.Arr(containers).bytes());
