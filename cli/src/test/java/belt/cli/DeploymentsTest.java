@@ -1,0 +1,167 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.client.ServiceSummary;
+import belt.client.SharedFile;
+import belt.daemon.testkit.FakeTask;
+import belt.daemon.testkit.FakeTasks;
+import belt.daemon.testkit.TestCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Order, versions of secrets, schedules and claims of a compose file, in a real cluster.
+class DeploymentsTest {
+    private static final String QUICK = "deploy: {update_config: {monitor: 1ms}}";
+
+    @TempDir private Path folder;
+    private ServedWorld world;
+    private BeltRun run;
+    private TestCluster nodes;
+
+    @BeforeEach
+    void begin() throws IOException {
+        world = ServedWorld.in(folder, 1);
+        run = world.run();
+        nodes = world.served().nodes();
+    }
+
+    @AfterEach
+    void end() {
+        world.close();
+    }
+
+    private void deploy(int exit, String file, String... options) throws IOException {
+        Files.writeString(folder.resolve("compose.yaml"), file.replace("QUICK", QUICK));
+        run.belt(
+                exit,
+                Stream.concat(
+                                Stream.of("stack", "deploy", "--resolve-image", "never", "shop"),
+                                Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private List<String> services() {
+        return nodes.api().services().stream().map(ServiceSummary::name).toList();
+    }
+
+    private List<String> files(SharedFile.Kind kind) {
+        return nodes.api().files(kind).stream().map(SharedFile::name).toList();
+    }
+
+    @Test
+    void aFailedMigrationStopsTheDeploymentAndRunsAgainWithTheNext() throws IOException {
+        String file =
+                """
+                services:
+                  web: {image: hello, QUICK, depends_on: {migrate: {condition: service_completed_successfully}}}
+                  migrate: {image: hello, restart: "no", depends_on: {db: {condition: service_healthy}}}
+                  db: {image: hello, QUICK}
+                """;
+        FakeTasks.Rule failing = nodes.tasks().exit(FakeTask.ofService("shop_migrate"), 3);
+        deploy(1, file);
+        assertThat(run.err)
+                .contains("shop_migrate does not run", "log: world", "not deployed: shop_web")
+                .doesNotContain("does without");
+        assertThat(services()).containsExactlyInAnyOrder("shop_db", "shop_migrate");
+
+        failing.lift();
+        nodes.tasks().exit(FakeTask.ofService("shop_migrate"), 0);
+        deploy(0, file);
+        assertThat(nodes.tasks().all())
+                .extracting(task -> task.spec().name())
+                .containsExactly("shop_db", "shop_migrate", "shop_migrate", "shop_web");
+        deploy(0, file);
+        assertThat(run.out).contains("nothing to do");
+    }
+
+    @Test
+    void whatCannotBeWaitedForIsNamedAndDeployed() throws IOException {
+        deploy(
+                0,
+                """
+                services:
+                  a: {image: hello, depends_on: [b, nobody]}
+                  b: {image: hello, depends_on: [a]}
+                """,
+                "-d");
+        assertThat(run.err)
+                .contains(
+                        "a does not wait for nobody",
+                        "b does not wait for a: their depends_on form a circle");
+        assertThat(services()).hasSize(2);
+    }
+
+    @Test
+    void newContentRollsItsServicesAndOnlyTheVersionOfTheRollbackStays() throws IOException {
+        String file =
+                """
+                services: {web: {image: hello, QUICK, secrets: [key], configs: [page]}}
+                secrets: {key: {content: %1$s}}
+                configs: {page: {content: %1$s}}
+                """;
+        deploy(0, file.formatted("one"));
+        deploy(0, file.formatted("two"), "--plan");
+        assertThat(run.out)
+                .contains("+ secret shop_key.v2", "+ config shop_page.v2", "~ service shop_web");
+        assertThat(files(SharedFile.Kind.SECRET)).containsExactly("shop_key");
+        deploy(0, file.formatted("two"));
+        deploy(0, file.formatted("three"));
+        assertThat(files(SharedFile.Kind.SECRET))
+                .containsExactlyInAnyOrder("shop_key.v2", "shop_key.v3");
+        assertThat(files(SharedFile.Kind.CONFIG))
+                .containsExactlyInAnyOrder("shop_page.v2", "shop_page.v3");
+        assertThat(nodes.tasks().all()).hasSize(3);
+        deploy(0, file.formatted("three"));
+        assertThat(run.out).contains("nothing to do");
+
+        run.belt(0, "service", "update", "--rollback", "-d", "shop_web");
+        deploy(0, file.formatted("two"), "-d");
+        assertThat(run.out).contains("nothing to do");
+    }
+
+    @Test
+    void aScheduledJobRunsOnlyAtItsTimeOrWhenForced() throws IOException {
+        String file =
+                "services: {report: {image: hello, x-belt: {schedule: {cron: '%s', timezone: Asia/Tokyo}}}}";
+        deploy(2, file.formatted("0 25 * * *"));
+        assertThat(run.err).contains("compose.yaml:1:", "whose hour '25' is not from 0 to 23");
+        deploy(0, file.formatted("0 4 29 2 *"));
+        run.belt(0, "why", "shop_report");
+        assertThat(run.out).contains("-02-29 04:00 Asia/Tokyo");
+        assertThat(nodes.tasks().all()).isEmpty();
+        run.belt(0, "service", "update", "--force", "shop_report");
+        nodes.awaitRunning("shop_report", 1);
+        run.belt(2, "service", "create", "--label", "belt.schedule=@daily", "hello");
+        assertThat(run.err).contains("only a job can have the label belt.schedule");
+    }
+
+    @Test
+    void aVolumeThatIsClaimedLaterIsWhereItsTaskRuns() throws IOException {
+        String file =
+                "services: {db: {image: hello, QUICK, volumes: ['data:/data']}}\nvolumes: {data: {%s}}";
+        deploy(0, file.formatted(""));
+        assertThat(run.err).contains("finds data empty", "x-belt: {claim: true}");
+        deploy(0, file.formatted("x-belt: {claim: true}"));
+        assertThat(run.err).doesNotContain("finds data empty");
+        assertThat(nodes.tasks().all()).hasSize(1);
+        String node = nodes.tasks().all().getFirst().node();
+        run.belt(0, "volume", "ls");
+        assertThat(run.out).containsPattern("shop_data +" + node + " +in use +shop_db");
+
+        run.belt(10, "node", "drain", node);
+        assertThat(run.err)
+                .contains(
+                        "its volumes are claimed there", "belt node drain --move-volumes " + node);
+        run.belt(0, "stack", "rm", "-y", "shop");
+        run.belt(0, "rm", "--plan", node);
+        assertThat(run.out).contains("~ volume shop_data  stays behind on " + node);
+    }
+}

@@ -1,0 +1,124 @@
+package belt.control.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.control.Specs;
+import belt.control.SteppedCluster;
+import belt.control.ops.ServiceOps;
+import belt.core.schedule.Schedule;
+import belt.model.ServiceId;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
+import belt.model.Task;
+import belt.model.TaskId;
+import belt.model.TaskState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class JobSchedulesTest {
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final SteppedCluster cluster = new SteppedCluster();
+    private final ServiceOps services =
+            new ServiceOps(cluster.store, cluster.log, (_, _, _) -> List.of(), cluster.clock);
+
+    @BeforeEach
+    void oneNode() {
+        cluster.join(Specs.node("node1"));
+        cluster.lead();
+        cluster.settle();
+    }
+
+    private static ServiceSpec hourly(String image, String overlap) {
+        return new ServiceSpec(
+                "report",
+                Map.of(Schedule.CRON, "@hourly", Schedule.OVERLAP, overlap),
+                Specs.task(image),
+                new ServiceMode.ReplicatedJob(1, 1),
+                null,
+                null,
+                null);
+    }
+
+    private ServiceId begun(String overlap) {
+        ServiceId job = services.create(hourly("hello", overlap));
+        cluster.settle();
+        assertThat(cluster.tasks(job)).isEmpty();
+        cluster.pass(HOUR);
+        assertThat(cluster.running(job)).hasSize(1);
+        return job;
+    }
+
+    private void complete(ServiceId job) {
+        cluster.end(cluster.running(job).getFirst(), TaskState.COMPLETE);
+        cluster.pass(Duration.ofSeconds(2));
+    }
+
+    private long runs(ServiceId job) {
+        return cluster.service(job).jobIteration();
+    }
+
+    @Test
+    void aChangeOfTheJobStartsNoRun() {
+        ServiceId job = begun("skip");
+        complete(job);
+        services.update(job, cluster.service(job).meta().version(), hourly("hello:2", "skip"));
+        cluster.settle();
+        assertThat(cluster.running(job)).isEmpty();
+        cluster.pass(HOUR);
+        assertThat(cluster.running(job))
+                .singleElement()
+                .extracting(Task::specVersion)
+                .isEqualTo(cluster.service(job).specVersion());
+    }
+
+    @Test
+    void aNewLeaderRepeatsNoRunAndMakesUpForMissedOnesOnce() {
+        ServiceId job = begun("skip");
+        complete(job);
+        cluster.stopLeading();
+        cluster.lead();
+        cluster.settle();
+        assertThat(runs(job)).isEqualTo(1);
+
+        cluster.stopLeading();
+        cluster.clock.advance(HOUR.multipliedBy(5));
+        cluster.lead();
+        cluster.settle();
+        complete(job);
+        assertThat(runs(job)).isEqualTo(2);
+    }
+
+    @Test
+    void aSkippedRunIsNotMadeUpFor() {
+        ServiceId job = begun("skip");
+        cluster.pass(HOUR);
+        cluster.stopLeading();
+        cluster.lead();
+        complete(job);
+        assertThat(runs(job)).isEqualTo(1);
+        cluster.pass(HOUR);
+        assertThat(runs(job)).isEqualTo(2);
+    }
+
+    @Test
+    void aRunThatWaitsFollowsTheLastOne() {
+        ServiceId job = begun("wait");
+        cluster.pass(HOUR);
+        assertThat(runs(job)).isEqualTo(1);
+        complete(job);
+        assertThat(runs(job)).isEqualTo(2);
+        assertThat(cluster.running(job)).hasSize(1);
+    }
+
+    @Test
+    void aRunThatReplacesStopsTheLastOne() {
+        ServiceId job = begun("replace");
+        TaskId first = cluster.running(job).getFirst().id();
+        cluster.pass(HOUR);
+        assertThat(cluster.running(job)).singleElement().extracting(Task::id).isNotEqualTo(first);
+    }
+}
