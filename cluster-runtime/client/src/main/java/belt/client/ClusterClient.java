@@ -557,6 +557,66 @@ public final class ClusterClient implements AutoCloseable {
         wire.ask("DELETE", kind.path() + "/" + word(id), NOTHING);
     }
 
+    // volumes
+
+    /// None if the leader is too old for them.
+    public List<ClaimSummary> claims() {
+        try {
+            return list("/belt/v1/claims").stream().map(ClaimSummary::of).toList();
+        } catch (BeltException.NotFound _) {
+            return List.of();
+        }
+    }
+
+    /// @return the claim as it is now
+    /// @throws BeltException.Conflict if it was changed since it was read
+    public ClaimSummary putClaim(ClaimSummary seen, NodeSummary node, boolean moving) {
+        JsonObject body = JsonObject.empty().put(node.id(), "NodeID").put(moving, "Moving");
+        long version =
+                object(wire.ask("PUT", claimPath(seen), body.bytes()).body()).number("Version");
+        return new ClaimSummary(seen.volume(), version, node.id(), node.hostname(), moving);
+    }
+
+    public void removeClaim(ClaimSummary seen) {
+        wire.ask("DELETE", claimPath(seen), NOTHING);
+    }
+
+    private static String claimPath(ClaimSummary claim) {
+        return "/belt/v1/claims/" + word(claim.volume()) + "?version=" + claim.version();
+    }
+
+    /// A volume of this node's engine.
+    public Optional<JsonObject> findVolume(String name) {
+        try {
+            return Optional.of(object(get("/volumes/" + word(name))));
+        } catch (BeltException.NotFound _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Creates a volume at this node's engine, unless it has it.
+    public JsonObject createVolume(String name, Map<String, String> labels) {
+        return object(
+                post(
+                        "/volumes/create",
+                        JsonObject.empty().put(name, "Name").put(labels, "Labels")));
+    }
+
+    /// The containers of this node that mount a volume, also those that have ended.
+    public List<JsonObject> containersWith(String volume) {
+        return list("/containers/json" + filters(Map.of("volume", List.of(volume))) + "&all=1");
+    }
+
+    /// Removes a volume of this node's engine, and the ended containers that keep it in use.
+    ///
+    /// @throws BeltException.Conflict if one of them runs
+    public void removeVolume(String name) {
+        containersWith(name)
+                .forEach(each ->
+                        wire.ask("DELETE", "/containers/" + word(each.text("Id")), NOTHING));
+        wire.ask("DELETE", "/volumes/" + word(name), NOTHING);
+    }
+
     // tasks
 
     /// Tasks by the API's filters: `service`, `node`, `desired-state`, `name`, `id`, `_up-to-date`.

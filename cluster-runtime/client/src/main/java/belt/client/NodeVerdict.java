@@ -14,7 +14,8 @@ public record NodeVerdict(String hostname, List<Obstacle> obstacles) {
     /// @param summary the same for all nodes that fail a rule alike
     /// @param evidence with the node's own values
     /// @param change what lets it pass, to follow "if you"; may be empty
-    public record Obstacle(String summary, String evidence, String change) {}
+    /// @param volume the claimed volume that is elsewhere; empty for other rules
+    public record Obstacle(String summary, String evidence, String change, String volume) {}
 
     static NodeVerdict of(JsonObject verdict) {
         return new NodeVerdict(
@@ -24,7 +25,8 @@ public record NodeVerdict(String hostname, List<Obstacle> obstacles) {
                                 new Obstacle(
                                         each.text("Summary"),
                                         each.text("Evidence"),
-                                        each.text("Change")))
+                                        each.text("Change"),
+                                        each.text("Volume")))
                         .toList());
     }
 

@@ -60,6 +60,11 @@ public record ServiceSummary(
     /// How many tasks a spec asks for, in words: `2 replicas`, `one on every node`.
     public static String describeMode(JsonObject spec) {
         JsonObject mode = spec.object("Mode");
+        if (spec.has("Labels", Schedule.CRON)) {
+            return (mode.has("GlobalJob") ? "a job on every node" : "a job")
+                    + " with the schedule "
+                    + spec.text("Labels", Schedule.CRON);
+        }
         if (mode.has("Global") || mode.has("GlobalJob")) {
             return mode.has("Global") ? "one on every node" : "a job, once on every node";
         }

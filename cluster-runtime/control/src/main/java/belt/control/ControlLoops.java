@@ -3,6 +3,7 @@ package belt.control;
 import belt.control.allocator.IngressNetwork;
 import belt.control.ca.RootRotationReconciler;
 import belt.control.constraint.ConstraintEnforcer;
+import belt.control.constraint.VolumeMoves;
 import belt.control.loop.ControlLoop;
 import belt.control.loop.LoopDriver;
 import belt.control.loop.LoopThread;
@@ -50,6 +51,7 @@ public final class ControlLoops implements AutoCloseable {
                 driver(store, proposer, clock, outbox -> new Reaper(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new ConstraintEnforcer(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new JobSchedules(outbox, clock)),
+                driver(store, proposer, clock, outbox -> new VolumeMoves(outbox, clock)),
                 driver(store, proposer, clock, IngressNetwork::new),
                 driver(store, proposer, clock, RootRotationReconciler::new));
     }

@@ -327,4 +327,9 @@ public final class Specs {
     public static Node node(String name) {
         return node(name, Map.of(), resources(4, 8192));
     }
+
+    /// The node with a beltd that supports claims on volumes.
+    public static Node withClaims(Node node) {
+        return withFeatures(node, List.of(), NodeDescription.CLAIMS);
+    }
 }

@@ -55,6 +55,9 @@ public record NodeDescription(
     /// The node keeps the cluster's history as a manager.
     public static final String HISTORY = "history";
 
+    /// The node keeps claims on volumes as a manager.
+    public static final String CLAIMS = "claims";
+
     /// The node supports clusters of several sites: it sends nothing in the clear to another site.
     public static final String SITES = "sites";
 
@@ -213,6 +216,11 @@ public record NodeDescription(
     /// Whether its beltd keeps the cluster's history.
     public boolean knowsHistory() {
         return features.contains(HISTORY);
+    }
+
+    /// Whether its beltd keeps claims on volumes.
+    public boolean knowsClaims() {
+        return features.contains(CLAIMS);
     }
 
     /// Whether its beltd supports an encrypted log.

@@ -18,7 +18,13 @@ public record NodeFit(NodeId node, String hostname, List<Obstacle> obstacles) {
     /// @param evidence with the node's own values
     /// @param change what lets it pass, to follow "if you"; empty if no setting does
     /// @param shortfall the part of a reservation that is missing, up to 1; 0 for other rules
-    public record Obstacle(String summary, String evidence, String change, double shortfall) {}
+    /// @param volume the claimed volume that is elsewhere; empty for other rules
+    public record Obstacle(
+            String summary, String evidence, String change, double shortfall, String volume) {
+        public Obstacle(String summary, String evidence, String change, double shortfall) {
+            this(summary, evidence, change, shortfall, "");
+        }
+    }
 
     /// The evidence of each obstacle.
     public List<String> reasons() {

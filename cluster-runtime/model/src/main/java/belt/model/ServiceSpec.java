@@ -1,7 +1,9 @@
 package belt.model;
 
+import belt.core.ClaimLabel;
 import belt.core.Secret;
 import belt.core.schedule.Schedule;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -92,5 +94,15 @@ public record ServiceSpec(
     /// When it runs, if it is a job that has a schedule.
     public Optional<Schedule> schedule() {
         return mode.isJob() ? Schedule.find(labels) : Optional.empty();
+    }
+
+    /// Whether its tasks stay with their volumes. Those of a global service do so anyway.
+    public boolean hasClaims() {
+        return labels.containsKey(ClaimLabel.NAME) && !mode.isPerNode();
+    }
+
+    /// The volumes with which the task of a slot stays.
+    public List<String> claims(long slot) {
+        return hasClaims() ? ClaimLabel.volumes(labels, name, slot) : List.of();
     }
 }

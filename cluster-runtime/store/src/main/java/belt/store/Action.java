@@ -19,6 +19,7 @@ import belt.model.StoredFile;
 import belt.model.TaskId;
 import belt.model.TaskState;
 import belt.model.UpdateStatus;
+import belt.model.VolumeClaim;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -173,4 +174,13 @@ public sealed interface Action {
 
     /// Adds a change to the cluster's history: part of the transaction that makes it. The store assigns number and time.
     record RecordChange(PastChange change) implements Action {}
+
+    /// Creates a claim, or changes nothing if the volume is claimed on that node: part of the transaction that places a task. A conflict if
+    /// it is claimed elsewhere or being moved, or the node is gone.
+    record ClaimVolume(String volume, NodeId node) implements Action {}
+
+    /// Creates (expected version 0) or replaces a claim.
+    record PutClaim(VolumeClaim claim, long expectedVersion) implements Action {}
+
+    record RemoveClaim(String volume, long expectedVersion) implements Action {}
 }

@@ -16,6 +16,7 @@ import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.TaskStatus;
 import belt.model.UpdateStatus;
+import belt.model.VolumeClaim;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +32,14 @@ final class Applier {
     private final Tickets tickets;
     private final StoredFiles files;
     private final StoredNetworks networks;
+    private final StoredClaims claims;
 
     Applier(Tables tables) {
         this.tables = tables;
         this.tickets = new Tickets(tables);
         this.files = new StoredFiles(tables);
         this.networks = new StoredNetworks(tables);
+        this.claims = new StoredClaims(tables);
     }
 
     TxResult apply(List<Action> transaction, Instant at, List<Change> changes) {
@@ -90,6 +93,10 @@ final class Applier {
             case Action.RemoveNetwork(var id) -> networks.inUse(id);
             case Action.RequireNetworks(var ids) -> networks.missing(ids);
             case Action.AttachContainer(var container) -> networks.refusal(container);
+            case Action.ClaimVolume(var volume, var node) -> claims.refusal(volume, node);
+            case Action.PutClaim(var claim, var expected) ->
+                    claimVersions(claim.volume(), expected);
+            case Action.RemoveClaim(var volume, var expected) -> claimVersions(volume, expected);
             case Action.SetNodeRole _,
                     Action.DescribeNode _,
                     Action.SetNodeDown _,
@@ -113,6 +120,10 @@ final class Applier {
         return expected == Action.ANY_VERSION || version == expected
                 ? Optional.empty()
                 : Optional.of(what + " has version " + version + ", expected " + expected);
+    }
+
+    private Optional<String> claimVersions(String volume, long expected) {
+        return versions("volume " + volume, tables.claim(volume).map(VolumeClaim::meta), expected);
     }
 
     private Optional<String> missing(NodeId id) {
@@ -181,6 +192,10 @@ final class Applier {
             case Action.DetachContainers(var ids) ->
                     ids.forEach(id -> networks.detach(id, changes));
             case Action.RecordChange(var change) -> tables.add(change, at);
+            case Action.ClaimVolume(var volume, var node) ->
+                    claims.claim(volume, node, at, changes);
+            case Action.PutClaim(var claim, _) -> claims.put(claim, at, changes);
+            case Action.RemoveClaim(var volume, _) -> claims.remove(volume, changes);
             case Action.RequireFiles _, Action.RequireNetworks _ -> {}
         }
     }

@@ -7,6 +7,7 @@ import belt.model.Node;
 import belt.model.Service;
 import belt.model.StoredFile;
 import belt.model.Task;
+import belt.model.VolumeClaim;
 import org.jspecify.annotations.Nullable;
 
 /// What a commit or a soft change did to one object; `before` is null for a creation, `after` for a removal.
@@ -23,6 +24,8 @@ public sealed interface Change {
 
     record OfAttached(@Nullable AttachedContainer before, @Nullable AttachedContainer after)
             implements Change {}
+
+    record OfClaim(@Nullable VolumeClaim before, @Nullable VolumeClaim after) implements Change {}
 
     record OfTask(@Nullable Task before, @Nullable Task after) implements Change {}
 

@@ -17,7 +17,7 @@ import java.util.List;
 /// are written as records ({@link RecordCodec}). The first byte is the format: newer ones are rejected.
 public final class EntryCodec {
     /// The newest format that this version writes; it reads this and all older ones.
-    public static final int FORMAT = 6;
+    public static final int FORMAT = 7;
 
     /// The format without secrets, configs, networks and rotations. Entries that contain none use it, so that older
     /// managers can read them.
@@ -34,6 +34,9 @@ public final class EntryCodec {
 
     /// The format with these, without the cluster's history.
     private static final int WITHOUT_HISTORY = 5;
+
+    /// The format with it, without claims on volumes.
+    private static final int WITHOUT_CLAIMS = 6;
 
     private static final int RECORD = 0;
     private static final int ASSIGN = 1;
@@ -80,7 +83,8 @@ public final class EntryCodec {
                     !cluster.hasOtherSigner() && cluster.lock() == null
                             ? WITHOUT_FILES
                             : WITHOUT_OPERATORS;
-            case Action.RecordChange _ -> FORMAT;
+            case Action.ClaimVolume _, Action.PutClaim _, Action.RemoveClaim _ -> FORMAT;
+            case Action.RecordChange _ -> WITHOUT_CLAIMS;
             case Action.PutNetwork _,
                     Action.RemoveNetwork _,
                     Action.RequireNetworks _,

@@ -16,13 +16,14 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.StoredFile;
 import belt.model.Task;
+import belt.model.VolumeClaim;
 import java.util.Comparator;
 
 /// Encodes snapshots: a magic word, the format, the counters, then one tagged record per object. Contains only
 /// replicated state, in a fixed order: managers with the same state write the same bytes.
 final class SnapshotCodec {
     /// The newest that this version writes; it reads this and all older ones.
-    static final int FORMAT = 6;
+    static final int FORMAT = 7;
 
     /// The format without secrets, configs, networks and rotations. Clusters that have none write it, so that older
     /// managers can read it.
@@ -40,6 +41,9 @@ final class SnapshotCodec {
     /// The format with these, without the cluster's history.
     private static final int WITHOUT_HISTORY = 5;
 
+    /// The format with it, without claims on volumes.
+    private static final int WITHOUT_CLAIMS = 6;
+
     private static final String MAGIC = "BELTSNAP";
     private static final int CLUSTER = 1;
     private static final int NODE = 2;
@@ -51,6 +55,7 @@ final class SnapshotCodec {
     private static final int NETWORK = 8;
     private static final int ATTACHED = 9;
     private static final int CHANGE = 10;
+    private static final int CLAIM = 11;
     private static final int END = 99;
 
     private record StoredSpec(ServiceId service, long version, ServiceSpec spec) {}
@@ -100,14 +105,18 @@ final class SnapshotCodec {
                 .sorted(Comparator.comparing(StoredFile::id))
                 .forEach(file -> put(out, FILE, file));
         tables.history().forEach(change -> put(out, CHANGE, change));
+        tables.claims().forEach(claim -> put(out, CLAIM, claim));
         out.writeVarint(END);
         return out.toArray();
     }
 
     private static int format(Tables tables) {
         Cluster cluster = tables.cluster();
-        if (!tables.history().isEmpty()) {
+        if (!tables.claims().isEmpty()) {
             return FORMAT;
+        }
+        if (!tables.history().isEmpty()) {
+            return WITHOUT_CLAIMS;
         }
         if (cluster != null && !cluster.operators().isEmpty()) {
             return WITHOUT_HISTORY;
@@ -179,6 +188,7 @@ final class SnapshotCodec {
                 case NETWORK -> tables.add(RecordCodec.of(Network.class).read(object));
                 case ATTACHED -> tables.put(RecordCodec.of(AttachedContainer.class).read(object));
                 case CHANGE -> tables.add(RecordCodec.of(PastChange.class).read(object));
+                case CLAIM -> tables.put(RecordCodec.of(VolumeClaim.class).read(object));
                 default -> throw new MalformedException("no table has the number " + tag);
             }
         }

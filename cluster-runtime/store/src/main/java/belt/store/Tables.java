@@ -16,6 +16,7 @@ import belt.model.ServiceSpec;
 import belt.model.StoredFile;
 import belt.model.Task;
 import belt.model.TaskId;
+import belt.model.VolumeClaim;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The tables and their indexes, kept consistent. Not thread-safe: {@link Store} guards them.
@@ -52,6 +54,7 @@ final class Tables implements View {
     private final Map<ServiceId, Map<TaskId, Task>> tasksByService = new HashMap<>();
     private final Map<NodeId, Map<TaskId, Task>> tasksByNode = new HashMap<>();
     private final Map<String, JoinTicket> tickets = new LinkedHashMap<>();
+    private final Map<String, VolumeClaim> claims = new TreeMap<>();
     private final Map<String, StoredFile> files = new LinkedHashMap<>();
     private final Map<String, Network> networks = new LinkedHashMap<>();
     private final Map<String, String> networkNames = new HashMap<>();
@@ -80,6 +83,7 @@ final class Tables implements View {
                         tasksByService,
                         tasksByNode,
                         tickets,
+                        claims,
                         files,
                         networks,
                         networkNames,
@@ -259,6 +263,14 @@ final class Tables implements View {
         }
     }
 
+    void put(VolumeClaim claim) {
+        claims.put(claim.volume(), claim);
+    }
+
+    void removeClaim(String volume) {
+        claims.remove(volume);
+    }
+
     void put(JoinTicket ticket) {
         tickets.put(ticket.id(), ticket);
     }
@@ -420,6 +432,16 @@ final class Tables implements View {
     public Collection<Task> tasksOn(NodeId node) {
         return Collections.unmodifiableCollection(
                 tasksByNode.getOrDefault(node, Map.of()).values());
+    }
+
+    @Override
+    public Collection<VolumeClaim> claims() {
+        return Collections.unmodifiableCollection(claims.values());
+    }
+
+    @Override
+    public Optional<VolumeClaim> claim(String volume) {
+        return Optional.ofNullable(claims.get(volume));
     }
 
     @Override

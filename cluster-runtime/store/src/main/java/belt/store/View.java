@@ -14,6 +14,7 @@ import belt.model.ServiceSpec;
 import belt.model.StoredFile;
 import belt.model.Task;
 import belt.model.TaskId;
+import belt.model.VolumeClaim;
 import java.util.Collection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +92,11 @@ public interface View {
 
     /// @param id of the attachment
     Optional<AttachedContainer> attachedContainer(String id);
+
+    /// In the order of their volumes' names.
+    Collection<VolumeClaim> claims();
+
+    Optional<VolumeClaim> claim(String volume);
 
     /// The latest changes that somebody asked for, the oldest first.
     Collection<PastChange> history();

@@ -133,6 +133,21 @@ class EntryCodecTest {
     }
 
     @Test
+    void formatSevenNeverChanges() throws Exception {
+        Action.PutClaim put = Samples.claim();
+        var entry =
+                new Entry(
+                        Samples.NOON,
+                        List.of(
+                                List.of(
+                                        put,
+                                        new Action.ClaimVolume("logs", put.claim().node()),
+                                        new Action.RemoveClaim("data", 4))));
+        Golden.assertSame("EntryCodecTest/format-7.txt", EntryCodec.encode(entry));
+        assertThat(EntryCodec.decode(Golden.read("EntryCodecTest/format-7.txt"))).isEqualTo(entry);
+    }
+
+    @Test
     void formatFourNeverChanges() throws Exception {
         var entry =
                 new Entry(

@@ -41,6 +41,7 @@ import belt.model.TaskId;
 import belt.model.TaskSpec;
 import belt.model.TaskState;
 import belt.model.TaskStatus;
+import belt.model.VolumeClaim;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -315,5 +316,10 @@ final class Samples {
 
     static Node node(Store store, long number) {
         return store.read(view -> view.node(nodeId(number)).orElseThrow());
+    }
+
+    static Action.PutClaim claim() {
+        return new Action.PutClaim(
+                new VolumeClaim("data", Meta.NEW, new NodeId("n".repeat(25)), "node2", true), 0);
     }
 }

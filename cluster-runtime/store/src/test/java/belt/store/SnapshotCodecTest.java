@@ -176,6 +176,16 @@ class SnapshotCodecTest {
     }
 
     @Test
+    void formatSevenNeverChanges() throws Exception {
+        Store store = withNetworks();
+        apply(store, Samples.claim());
+        Golden.assertSame("SnapshotCodecTest/format-7.txt", save(store));
+        Store loaded = load(Golden.read("SnapshotCodecTest/format-7.txt"));
+        assertThat(save(loaded)).isEqualTo(save(store));
+        assertThat(save(loaded)[9]).isEqualTo((byte) 7);
+    }
+
+    @Test
     void keepsTheLatestChanges() throws Exception {
         var store = new Store();
         for (int i = 1; i <= 250; i++) {

@@ -37,6 +37,7 @@ public final class NodeDescriber {
                     NodeDescription.RAFT_KEY,
                     NodeDescription.OPERATORS,
                     NodeDescription.HISTORY,
+                    NodeDescription.CLAIMS,
                     NodeDescription.SITES);
 
     /// All features of this version.
@@ -49,6 +50,7 @@ public final class NodeDescriber {
                     NodeDescription.ENCRYPTION,
                     NodeDescription.OPERATORS,
                     NodeDescription.HISTORY,
+                    NodeDescription.CLAIMS,
                     NodeDescription.SITES);
 
     private final String hostname;

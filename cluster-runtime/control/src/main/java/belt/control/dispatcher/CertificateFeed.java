@@ -89,7 +89,8 @@ final class CertificateFeed {
                         Change.OfService _,
                         Change.OfFile _,
                         Change.OfNetwork _,
-                        Change.OfAttached _ -> {}
+                        Change.OfAttached _,
+                        Change.OfClaim _ -> {}
             }
         }
     }

@@ -233,7 +233,10 @@ public final class Dispatcher implements AutoCloseable {
                 case Change.OfService _ -> ingress.serviceChanged();
                 case Change.OfEverything _ -> resyncAll(touched);
                 case Change.OfCluster(var before, var after) -> revokedChanged(before, after);
-                case Change.OfFile _, Change.OfNetwork _, Change.OfAttached _ -> {}
+                case Change.OfFile _,
+                        Change.OfNetwork _,
+                        Change.OfAttached _,
+                        Change.OfClaim _ -> {}
             }
         }
         if (managersChanged) {

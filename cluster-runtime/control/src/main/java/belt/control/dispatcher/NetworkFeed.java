@@ -115,7 +115,10 @@ final class NetworkFeed {
                     case Change.OfNetwork(var before, var after) ->
                             networkChanged(before, after, view);
                     case Change.OfNode(var before, var after) -> nodeChanged(before, after, view);
-                    case Change.OfCluster _, Change.OfFile _, Change.OfEverything _ -> {}
+                    case Change.OfCluster _,
+                            Change.OfFile _,
+                            Change.OfClaim _,
+                            Change.OfEverything _ -> {}
                 }
             }
             return true;

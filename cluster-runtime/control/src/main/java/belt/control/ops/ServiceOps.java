@@ -196,7 +196,9 @@ public final class ServiceOps {
     /// @return false if the name was taken, or the version has changed in the meantime
     /// @throws belt.core.BeltException if a secret, config or network was removed in the meantime
     private boolean isStored(Service service, long version) {
-        boolean stored = commit.of(storing(service, version)) instanceof TxResult.Committed;
+        boolean stored =
+                commit.of(store.read(view -> storing(view, service, version)))
+                        instanceof TxResult.Committed;
         if (!stored) {
             store.read(view -> {
                 checkReferences(view, service.id(), service.spec());
@@ -214,10 +216,13 @@ public final class ServiceOps {
     private static void checkReferences(View view, ServiceId id, ServiceSpec spec) {
         FileReferences.check(view, spec);
         NetworkReferences.check(view, id, spec);
+        if (spec.hasClaims()) {
+            ClaimOps.requireManagers(view);
+        }
     }
 
     /// The transaction that stores the service unless something that it refers to was removed since it was checked.
-    private static Action[] storing(Service service, long version) {
+    private static Action[] storing(View view, Service service, long version) {
         var actions = new ArrayList<Action>();
         actions.add(new Action.PutService(service, version));
         List<String> files = FileReferences.ids(service.spec());
@@ -228,6 +233,7 @@ public final class ServiceOps {
         if (!networks.isEmpty()) {
             actions.add(new Action.RequireNetworks(networks));
         }
+        actions.addAll(ClaimOps.ofPastTasks(view, service));
         return actions.toArray(Action[]::new);
     }
 

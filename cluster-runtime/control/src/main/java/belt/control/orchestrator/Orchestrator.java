@@ -119,6 +119,7 @@ public final class Orchestrator implements ControlLoop {
                         Change.OfFile _,
                         Change.OfNetwork _,
                         Change.OfAttached _,
+                        Change.OfClaim _,
                         Change.OfEverything _ -> {}
             }
         }

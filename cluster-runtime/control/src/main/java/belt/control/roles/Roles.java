@@ -140,6 +140,11 @@ public final class Roles implements AutoCloseable {
         if (!view.history().isEmpty() && !node.knowsHistory()) {
             return tooOld(node, "history");
         }
+        if (!node.knowsClaims()
+                && (!view.claims().isEmpty()
+                        || view.services().stream().anyMatch(each -> each.spec().hasClaims()))) {
+            return tooOld(node, "claims on volumes");
+        }
         if (cluster == null) {
             return Optional.empty();
         }

@@ -43,6 +43,22 @@ final class Assignments {
         }
     }
 
+    /// Proposes a placement together with its claims: both are stored, or neither.
+    void addWith(List<String> volumes, Task task, Node node) {
+        placements.increment();
+        var actions = new ArrayList<Action>();
+        volumes.forEach(volume -> actions.add(new Action.ClaimVolume(volume, node.id())));
+        actions.add(
+                new Action.AssignTasks(
+                        task.serviceId(),
+                        task.specVersion(),
+                        task.jobIteration(),
+                        List.of(
+                                new Action.NewTask(
+                                        task.id(), task.slot(), node.number(), task.desired()))));
+        outbox.propose(actions, _ -> settled.accept(List.of(task.id())));
+    }
+
     /// Proposes the remaining placements.
     void flush() {
         open.forEach(this::propose);

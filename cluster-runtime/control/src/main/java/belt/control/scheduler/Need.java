@@ -55,6 +55,9 @@ final class Need {
     /// Whether its tasks get addresses on the cluster's networks.
     final boolean networked;
 
+    /// Its spec, if its tasks stay with their volumes.
+    final @Nullable ServiceSpec claiming;
+
     /// Shared by all specs of the service.
     final NodeCounts counts;
 
@@ -90,6 +93,7 @@ final class Need {
                                         || !task.container().privileges().equals(Privileges.NONE),
                                 encrypted));
         networked = SpecNetworks.usesCluster(spec) || SpecNetworks.usesIngress(spec);
+        claiming = spec.hasClaims() ? spec : null;
         this.counts = counts;
     }
 

@@ -10,6 +10,7 @@ import belt.model.NodeFit.Obstacle;
 import belt.model.NodeState;
 import belt.model.Service;
 import belt.model.Task;
+import belt.model.VolumeClaim;
 import belt.store.SpecNetworks;
 import belt.store.View;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /// Which nodes may run another task of a service, and why the others may not: with the scheduler's own filters, and the
 /// values that they saw.
@@ -53,10 +55,50 @@ public final class PlacementReport {
         Need need = needs.acquire(new Need.Key(service.id(), service.specVersion()));
         var verdicts = new ArrayList<NodeFit>();
         if (need != null) {
-            table.forEach(index -> verdicts.add(verdict(table, index, need)));
+            List<ClaimedPlace> places =
+                    view.tasksOf(service.id()).stream()
+                            .filter(task -> task.number() == 0)
+                            .map(task -> ClaimedPlace.of(view, service.spec().claims(task.slot())))
+                            .toList();
+            table.forEach(index -> verdicts.add(withClaims(verdict(table, index, need), places)));
         }
         verdicts.sort(NEAREST);
         return verdicts;
+    }
+
+    /// A node that has the volumes of no waiting task misses by more than any other.
+    private static NodeFit withClaims(NodeFit fit, List<ClaimedPlace> places) {
+        Obstacle first = null;
+        for (ClaimedPlace place : places) {
+            VolumeClaim claim = place.claim();
+            if (claim == null || place.obstacle().isEmpty() && claim.node().equals(fit.node())) {
+                return fit;
+            }
+            if (first == null) {
+                String text =
+                        place.obstacle().isEmpty() ? ClaimedPlace.text(claim) : place.obstacle();
+                first =
+                        new Obstacle(
+                                text,
+                                text,
+                                claim.moving()
+                                        ? ""
+                                        : "move the volume " + claim.volume() + " there",
+                                1,
+                                claim.volume());
+            }
+        }
+        return first == null
+                ? fit
+                : new NodeFit(
+                        fit.node(),
+                        fit.hostname(),
+                        Stream.concat(Stream.of(first), fit.obstacles().stream()).toList());
+    }
+
+    /// What stands first against a node that fails a filter.
+    static String firstReason(NodeTable table, int index, Need need) {
+        return verdict(table, index, need).reasons().stream().findFirst().orElse("");
     }
 
     private static NodeFit verdict(NodeTable table, int index, Need need) {

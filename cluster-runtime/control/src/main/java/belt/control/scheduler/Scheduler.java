@@ -4,10 +4,12 @@ import belt.control.loop.ControlLoop;
 import belt.control.loop.Outbox;
 import belt.model.Node;
 import belt.model.NodeId;
+import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskState;
 import belt.model.TaskStatus;
+import belt.model.VolumeClaim;
 import belt.store.Change;
 import belt.store.SoftChange;
 import belt.store.SpecNetworks;
@@ -99,7 +101,8 @@ public final class Scheduler implements ControlLoop {
                             tasks.addAll(view.tasks());
                         },
                         Change.OfNode.class,
-                        Change.OfTask.class);
+                        Change.OfTask.class,
+                        Change.OfClaim.class);
         Instant now = clock.instant();
         tasks.forEach(task -> taskChanged(fresh, null, task, now));
         return watch;
@@ -113,6 +116,10 @@ public final class Scheduler implements ControlLoop {
             switch (change) {
                 case Change.OfTask(var before, var after) -> taskChanged(state, before, after, now);
                 case Change.OfNode(var before, var after) -> nodeChanged(state, before, after);
+                case Change.OfClaim _ ->
+                        state.unassignedTasks
+                                .groups()
+                                .forEach(group -> group.ready |= group.need.claiming != null);
                 case Change.OfService _,
                         Change.OfCluster _,
                         Change.OfFile _,
@@ -218,6 +225,9 @@ public final class Scheduler implements ControlLoop {
                 group.explainAt = now.plus(BETWEEN_REASONS);
                 group.unassigned.values().forEach(task -> reason(task, full, now, reasons));
                 state.reasonLog.add(group.need, full, full, now);
+            } else if (group.need.claiming instanceof ServiceSpec spec) {
+                placeWithVolumes(state, group, spec, now, reasons);
+                continue;
             } else if (group.ready) {
                 group.ready = false;
                 place(state, group, now);
@@ -286,6 +296,48 @@ public final class Scheduler implements ControlLoop {
             }
             assign(state, task, group.need, node);
             spread.placed();
+        }
+    }
+
+    /// Each task has its own volumes, so each is placed and explained by itself.
+    private static void placeWithVolumes(
+            State state, Group group, ServiceSpec spec, Instant now, List<SoftChange> reasons) {
+        if (!group.ready && (group.explainAt == null || group.explainAt.isAfter(now))) {
+            return;
+        }
+        group.ready = false;
+        group.explainAt = null;
+        group.nextReason = now.plus(BETWEEN_REASONS);
+        Need need = group.need;
+        for (Task task : List.copyOf(group.unassigned.values())) {
+            List<String> volumes = spec.claims(task.slot());
+            ClaimedPlace place = state.store.read(view -> ClaimedPlace.of(view, volumes));
+            VolumeClaim claim = place.claim();
+            int node =
+                    claim == null
+                            ? new Spread(state.table, need, now).next()
+                            : state.table.indexOf(claim.node());
+            if (place.obstacle().isEmpty()
+                    && node >= 0
+                    && Filter.allPass(state.table, node, need)) {
+                state.unassignedTasks.take(task);
+                state.nodeUsage.place(task, need, node);
+                state.assignments.addWith(volumes, task, state.table.node(node));
+                continue;
+            }
+            String why =
+                    !place.obstacle().isEmpty()
+                            ? place.obstacle()
+                            : claim == null || node < 0
+                                    ? Rejections.ofAll(state.table, need).text()
+                                    : ClaimedPlace.text(claim)
+                                            + ": "
+                                            + PlacementReport.firstReason(state.table, node, need);
+            reason(
+                    task,
+                    why.isEmpty() ? "no suitable node" : "no suitable node (" + why + ")",
+                    now,
+                    reasons);
         }
     }
 

@@ -1,6 +1,7 @@
 package belt.daemon.api;
 
 import belt.control.allocator.PortAllocator;
+import belt.control.ops.ClaimOps;
 import belt.control.ops.ClusterOps;
 import belt.control.ops.FileOps;
 import belt.control.ops.NetworkOps;
@@ -30,6 +31,7 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.StoredFile;
 import belt.model.Task;
+import belt.model.VolumeClaim;
 import belt.store.View;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,7 @@ public final class DaemonControl implements ClusterControl {
     private final NodeOps nodes;
     private final ClusterOps cluster;
     private final TicketOps tickets;
+    private final ClaimOps claims;
     private final OperatorOps operators;
     private final FileOps files;
     private final NetworkOps networks;
@@ -54,6 +57,7 @@ public final class DaemonControl implements ClusterControl {
         this.nodes = new NodeOps(role.store(), role.raft(), membership, role.clock());
         this.cluster = new ClusterOps(role.store(), role.raft(), role.cas());
         this.tickets = new TicketOps(role.raft());
+        this.claims = new ClaimOps(role.store(), role.raft());
         this.operators = new OperatorOps(role.store(), role.raft(), role.clock());
         this.files = new FileOps(role.store(), role.raft());
         this.networks = new NetworkOps(role.store(), role.raft());
@@ -107,6 +111,16 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public void putTicket(JoinTicket ticket) {
         tickets.put(ticket);
+    }
+
+    @Override
+    public long putClaim(VolumeClaim claim, long version) {
+        return claims.put(claim, version);
+    }
+
+    @Override
+    public void removeClaim(String volume, long version) {
+        claims.remove(volume, version);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package belt.http.check;
 
+import belt.core.ClaimLabel;
 import belt.core.schedule.Schedule;
 import belt.http.dto.Rpc;
 import belt.http.server.ApiError;
@@ -39,6 +40,7 @@ public final class ServiceCheck {
         TaskCheck.check(spec.task());
         mode(spec);
         schedule(spec);
+        claims(spec);
         update(spec.update());
         update(spec.rollback());
         endpoint(spec.endpoint());
@@ -104,6 +106,19 @@ public final class ServiceCheck {
             }
         } catch (IllegalArgumentException e) {
             throw Rpc.invalidArgument(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void claims(ServiceSpec spec) {
+        for (String volume : ClaimLabel.written(spec.labels())) {
+            if (!ClaimLabel.isClaimable(volume)) {
+                throw Rpc.invalidArgument(
+                        "the label "
+                                + ClaimLabel.NAME
+                                + " has '"
+                                + volume
+                                + "', not the name of a volume; its templates may be .Task.Slot and .Service.Name");
+            }
         }
     }
 

@@ -32,6 +32,7 @@ import belt.http.swarm.node.InfoApi;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.OwnInfo;
+import belt.http.swarm.service.ClaimsApi;
 import belt.http.swarm.service.FilesApi;
 import belt.http.swarm.service.PlacementApi;
 import belt.http.swarm.service.RandomName;
@@ -101,6 +102,7 @@ public final class SwarmRoutes {
         new TicketsApi(gate, clock).addTo(router);
         new OperatorsApi(gate).addTo(router);
         new PlacementApi(gate).addTo(router);
+        new ClaimsApi(gate).addTo(router);
         new HistoryApi(gate).addTo(router);
         new MetricsApi(local, own).addTo(router);
         new OverviewApi(gate, local, trend).addTo(router);

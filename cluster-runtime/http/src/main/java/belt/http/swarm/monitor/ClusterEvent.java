@@ -49,7 +49,8 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
             case Change.OfFile(var before, var after) -> file(before, after);
             case Change.OfNetwork(var before, var after) -> network(before, after);
             case Change.OfTask(var before, var after) -> task(before, after, view);
-            case Change.OfCluster _, Change.OfAttached _, Change.OfEverything _ -> Optional.empty();
+            case Change.OfCluster _, Change.OfAttached _, Change.OfClaim _, Change.OfEverything _ ->
+                    Optional.empty();
         };
     }
 

@@ -17,6 +17,7 @@ import belt.model.ServiceSpec;
 import belt.model.SigningCa;
 import belt.model.StoredFile;
 import belt.model.Task;
+import belt.model.VolumeClaim;
 import belt.store.View;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,13 @@ public interface ClusterControl {
 
     /// Creates a join ticket, or changes it; its recorded uses are kept.
     void putTicket(JoinTicket ticket);
+
+    /// Creates (version 0) or replaces a claim on a volume.
+    ///
+    /// @return its new version
+    long putClaim(VolumeClaim claim, long version);
+
+    void removeClaim(String volume, long version);
 
     /// Revokes a join ticket; has no effect if there is none.
     void removeTicket(String id);

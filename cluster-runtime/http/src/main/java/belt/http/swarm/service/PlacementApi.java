@@ -42,6 +42,9 @@ public final class PlacementApi {
             o.text("Summary", obstacle.summary());
             o.text("Evidence", obstacle.evidence());
             o.text("Change", obstacle.change());
+            if (!obstacle.volume().isEmpty()) {
+                o.text("Volume", obstacle.volume());
+            }
         });
     }
 }

@@ -1,0 +1,167 @@
+package belt.control.scheduler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import belt.control.Specs;
+import belt.control.SteppedCluster;
+import belt.control.ops.ClaimOps;
+import belt.control.ops.ServiceOps;
+import belt.core.BeltException;
+import belt.core.ClaimLabel;
+import belt.model.Node;
+import belt.model.NodeFit;
+import belt.model.NodeId;
+import belt.model.ServiceId;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
+import belt.model.Task;
+import belt.model.VolumeClaim;
+import belt.store.Action;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ClaimsTest {
+    private static final Duration RESTART = Duration.ofSeconds(10);
+
+    private final SteppedCluster cluster = new SteppedCluster();
+    private final ServiceOps services =
+            new ServiceOps(cluster.store, cluster.log, (_, _, _) -> List.of(), cluster.clock);
+    private final List<NodeId> nodes = new ArrayList<>();
+
+    @BeforeEach
+    void threeNodes() {
+        for (int i = 1; i <= 3; i++) {
+            nodes.add(cluster.join(Specs.withClaims(Specs.node("node" + i))).id());
+        }
+        cluster.lead();
+        cluster.settle();
+    }
+
+    private ServiceId create(String name, long replicas, String claims) {
+        ServiceId id =
+                services.create(
+                        new ServiceSpec(
+                                name,
+                                Map.of(ClaimLabel.NAME, claims),
+                                Specs.task("hello"),
+                                new ServiceMode.Replicated(replicas),
+                                null,
+                                null,
+                                null));
+        cluster.pass(RESTART);
+        return id;
+    }
+
+    private VolumeClaim claim(String volume) {
+        return cluster.store.read(view -> view.claim(volume).orElseThrow());
+    }
+
+    private List<@Nullable NodeId> places(ServiceId service) {
+        cluster.pass(RESTART);
+        return cluster.running(service).stream()
+                .sorted(Comparator.comparingLong(Task::slot))
+                .<@Nullable NodeId>map(Task::nodeId)
+                .toList();
+    }
+
+    private String reason(ServiceId service) {
+        return cluster.tasks(service).stream()
+                .filter(task -> task.number() == 0)
+                .findFirst()
+                .orElseThrow()
+                .status()
+                .error();
+    }
+
+    private Node other(VolumeClaim claim) {
+        return cluster.node(
+                nodes.stream()
+                        .filter(each -> !each.equals(claim.node()))
+                        .findFirst()
+                        .orElseThrow());
+    }
+
+    @Test
+    void aTaskWaitsForItsNodeAlsoUnderAnotherLeader() {
+        ServiceId db = create("db", 1, "data");
+        VolumeClaim claim = claim("data");
+        cluster.down(claim.node());
+        cluster.pass(RESTART);
+        cluster.stopLeading();
+        cluster.lead();
+        assertThat(places(db)).isEmpty();
+        assertThat(reason(db))
+                .startsWith(
+                        "no suitable node (volume data is on " + claim.hostname() + ": it is down");
+        assertThat(
+                        cluster.store.<List<NodeFit>>read(view ->
+                                PlacementReport.of(
+                                        view,
+                                        view.service(db).orElseThrow(),
+                                        cluster.clock.instant())))
+                .allMatch(fit -> !fit.obstacles().isEmpty());
+        cluster.up(claim.node());
+        assertThat(places(db)).containsExactly(claim.node());
+    }
+
+    @Test
+    void tasksThatShareAVolumeShareANode() {
+        ServiceId web = create("web", 5, "uploads");
+        assertThat(places(web)).hasSize(5).containsOnly(claim("uploads").node());
+    }
+
+    @Test
+    void eachSlotReturnsToItsOwnVolumeAfterTheServiceWasRemoved() {
+        ServiceId first = create("db", 3, "{{.Service.Name}}-{{ .Task.Slot }}");
+        List<@Nullable NodeId> before = places(first);
+        assertThat(before)
+                .containsExactly(claim("db-1").node(), claim("db-2").node(), claim("db-3").node())
+                .doesNotHaveDuplicates();
+        services.remove(first);
+        create("crowd", 9, "elsewhere");
+        assertThat(places(create("db", 3, "db-{{.Task.Slot}}"))).isEqualTo(before);
+    }
+
+    @Test
+    void aMoveStopsTheTaskAndStartsItOnTheOtherNode() {
+        ServiceId db = create("db", 1, "data");
+        cluster.propose(new Action.PutClaim(claim("data").withMoving(true), Action.ANY_VERSION));
+        assertThat(places(db)).isEmpty();
+        assertThat(reason(db)).contains("volume data is being moved");
+        Node target = other(claim("data"));
+        new ClaimOps(cluster.store, cluster.log)
+                .put(VolumeClaim.of("data", target), claim("data").meta().version());
+        assertThat(places(db)).containsExactly(target.id());
+    }
+
+    @Test
+    void aMoveThatNobodyFinishesLapsesAndCannotBeFinishedLater() {
+        ServiceId db = create("db", 1, "data");
+        cluster.propose(new Action.PutClaim(claim("data").withMoving(true), Action.ANY_VERSION));
+        VolumeClaim held = claim("data");
+        cluster.pass(Duration.ofMinutes(1));
+        assertThat(places(db)).containsExactly(held.node());
+        assertThatThrownBy(() ->
+                        new ClaimOps(cluster.store, cluster.log)
+                                .put(VolumeClaim.of("data", other(held)), held.meta().version()))
+                .isInstanceOf(BeltException.Conflict.class);
+    }
+
+    @Test
+    void volumesOnTwoNodesOrOnOneThatHasLeftAreNamed() {
+        cluster.propose(new Action.ClaimVolume("a", nodes.get(0)));
+        cluster.propose(new Action.ClaimVolume("b", nodes.get(1)));
+        ServiceId db = create("db", 1, "a,b");
+        assertThat(reason(db)).contains("volume a is on node1, and volume b is on node2");
+        cluster.propose(new Action.RemoveNode(nodes.get(0)));
+        cluster.pass(RESTART);
+        assertThat(reason(db)).contains("volume a is on node1, which has left the cluster");
+    }
+}

@@ -1,0 +1,59 @@
+package belt.core;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The label by which a service asks that its tasks stay with their volumes: the volumes' names, separated by commas.
+public final class ClaimLabel {
+    public static final String NAME = "belt.claims";
+
+    private static final Pattern SLOT = Pattern.compile("\\{\\{-?\\s*\\.Task\\.Slot\\s*-?}}");
+    private static final Pattern SERVICE = Pattern.compile("\\{\\{-?\\s*\\.Service\\.Name\\s*-?}}");
+    private static final Pattern VOLUME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,254}");
+
+    private ClaimLabel() {}
+
+    /// The names as they are written, with templates.
+    public static List<String> written(Map<String, String> labels) {
+        String text = labels.get(NAME);
+        return text == null
+                ? List.of()
+                : Stream.of(text.split(","))
+                        .map(String::strip)
+                        .filter(name -> !name.isEmpty())
+                        .distinct()
+                        .toList();
+    }
+
+    /// The volumes of one task.
+    public static List<String> volumes(Map<String, String> labels, String service, long slot) {
+        return written(labels).stream()
+                .map(name -> filled(name, service, slot))
+                .distinct()
+                .toList();
+    }
+
+    /// Whether a task of a service has this volume, in any slot.
+    public static boolean names(Map<String, String> labels, String service, String volume) {
+        return written(labels).stream()
+                .map(name ->
+                        Stream.of(SLOT.split(SERVICE.matcher(name).replaceAll(service), -1))
+                                .map(Pattern::quote)
+                                .collect(Collectors.joining("[0-9]+")))
+                .anyMatch(volume::matches);
+    }
+
+    /// Whether a name can be claimed: it must not depend on the node or on the single task.
+    public static boolean isClaimable(String written) {
+        return VOLUME.matcher(filled(written, "s", 1)).matches();
+    }
+
+    /// A name with the values of its templates.
+    public static String filled(String written, String service, long slot) {
+        return SLOT.matcher(SERVICE.matcher(written).replaceAll(service))
+                .replaceAll(Long.toString(slot));
+    }
+}
