@@ -41,6 +41,7 @@ import belt.cli.command.swarm.SwarmCommands;
 import belt.cli.command.tune.TuneCommands;
 import belt.cli.command.up.UpCommands;
 import belt.cli.command.upgrade.UpgradeCommands;
+import belt.cli.command.volume.VolumeCommands;
 import belt.cli.help.CommandHelp;
 import belt.cli.help.Overview;
 import belt.cli.log.FileLoggers;
@@ -168,6 +169,7 @@ public final class Belt {
                         new GatewayCommands(),
                         new StackCommands(),
                         new ResourceCommands(),
+                        new VolumeCommands(),
                         new DockerMachineCommands(),
                         new ImportCommands(),
                         new BasicCommands());

@@ -74,6 +74,7 @@ final class CommandLines {
                     cert status
                     cert verify node1
                     operator ls
+                    volume ls
                     node ps node1
                     node inspect node1
                     service ls
@@ -140,6 +141,8 @@ final class CommandLines {
                     monitor push http://192.0.2.9:8086/write?db=telegraf
                     operator create ada --role read
                     operator revoke bob
+                    volume rm spare
+                    volume backup data
                     create 512mb --bare web9
                     create s-1vcpu-1gb web9 --bare --context ocean
                     resume --bare
@@ -213,6 +216,8 @@ final class CommandLines {
                     tune node1
                     manager upgrade node1
                     node replace node2 node3
+                    volume move data node2
+                    volume restore data
                     node upgrade node2
                     upgrade
                     repair node1

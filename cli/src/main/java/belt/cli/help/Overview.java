@@ -32,6 +32,7 @@ public record Overview(Tree tree, Io io) {
               secret      Give services passwords and keys
               config      Give services files
               network     Connect services
+              volume      Move, back up and restore their data
               exec        Run a command in a task, or on machines
               docker      Run the docker CLI against the cluster
 

@@ -104,6 +104,11 @@ public final class CannedApi implements AutoCloseable {
                 """);
         answers.put("/belt/v1/logs", "");
         answers.put(
+                "/belt/v1/claims",
+                """
+                [{"Volume":"data","Version":4,"NodeID":"n1","Hostname":"node1"},{"Volume":"spare","Version":5,"NodeID":"n8","Hostname":"gone"}]\
+                """);
+        answers.put(
                 "/belt/v1/overview",
                 """
                 {"Nodes":[{"ID":"n1","Name":"node1","State":"ready","Availability":"active","Manager":"leader","Running":1}],

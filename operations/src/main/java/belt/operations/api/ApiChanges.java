@@ -1,5 +1,6 @@
 package belt.operations.api;
 
+import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
@@ -148,6 +149,26 @@ public record ApiChanges(ClusterClient client, Access access) {
     /// As {@link ClusterClient#removeFile}.
     public void removeFile(SharedFile.Kind kind, String id) {
         changing("remove " + kind.word() + " " + id).removeFile(kind, id);
+    }
+
+    /// As {@link ClusterClient#putClaim}.
+    public ClaimSummary putClaim(ClaimSummary seen, NodeSummary node, boolean moving) {
+        return changing("claim volume " + seen.volume()).putClaim(seen, node, moving);
+    }
+
+    /// As {@link ClusterClient#removeClaim}.
+    public void removeClaim(ClaimSummary seen) {
+        changing("release volume " + seen.volume()).removeClaim(seen);
+    }
+
+    /// As {@link ClusterClient#createVolume}.
+    public JsonObject createVolume(String name, Map<String, String> labels) {
+        return changing("create volume " + name).createVolume(name, labels);
+    }
+
+    /// As {@link ClusterClient#removeVolume}.
+    public void removeVolume(String name) {
+        changing("remove volume " + name).removeVolume(name);
     }
 
     /// As {@link ClusterClient#repairNetworks}.

@@ -29,7 +29,35 @@ final class ExtensionKeys {
 
     static final Shape SERVICE = Shape.keys(Map.of("schedule", ExtensionKeys::schedule));
 
+    private static final Shape BACKUP =
+            Shape.keys(
+                    Map.of(
+                            "repository", part -> part.read(ExtensionKeys::repository),
+                            "password", Shape.TEXT,
+                            "credentials", Shape.TEXT,
+                            "before", Shape.TEXT,
+                            "keep", Shape.COUNT,
+                            "schedule", ExtensionKeys::schedule));
+
+    static final Shape VOLUME =
+            Shape.keys(Map.of("claim", Shape.FLAG, "backup", ExtensionKeys::backup));
+
     private ExtensionKeys() {}
+
+    private static Object backup(YamlNode part) {
+        Object backup = BACKUP.read(part);
+        List.of("repository", "password")
+                .forEach(key -> part.require(part.entries(List.of()), key));
+        return backup;
+    }
+
+    private static String repository(String text) {
+        if (!text.matches("/.+|[a-z0-9]+:.+")) {
+            throw new IllegalArgumentException(
+                    "neither a folder of the nodes nor a repository of restic, as in s3:https://HOST/BUCKET");
+        }
+        return text;
+    }
 
     private static Object schedule(YamlNode part) {
         if (!part.isMapping()) {

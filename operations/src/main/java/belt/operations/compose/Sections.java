@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /// What may stand in the sections beside the services: networks, volumes, secrets and configs. Of `external` the long form has
 /// `external: true` and the `name` by which the cluster knows it.
@@ -73,7 +74,9 @@ final class Sections {
                             "external",
                             EXTERNAL,
                             "labels",
-                            Shape.LABELS));
+                            Shape.LABELS,
+                            ExtensionKeys.KEY,
+                            ExtensionKeys.VOLUME));
 
     private static final Shape FILE =
             Shape.keys(
@@ -178,7 +181,8 @@ final class Sections {
         String subject = findings.places().get(Compose.path(section, name)) + ": " + name;
         external(name, subject, entry);
         for (String key : List.copyOf(entry.keySet())) {
-            if (entry.containsKey("external") && !key.equals("external") && !key.equals("name")) {
+            if (entry.containsKey("external")
+                    && !Set.of("external", "name", ExtensionKeys.KEY).contains(key)) {
                 findings.ignored().add(key + " of the external " + name);
                 entry.remove(key);
             }

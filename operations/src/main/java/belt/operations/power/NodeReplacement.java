@@ -17,6 +17,9 @@ import belt.operations.join.NodeChanges;
 import belt.operations.machine.OutcomeSummary;
 import belt.operations.relocation.Forecast;
 import belt.operations.relocation.Relocation;
+import belt.operations.service.ServiceProblem;
+import belt.operations.volume.VolumeMove;
+import belt.operations.volume.VolumeMover;
 import belt.provider.Machine;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -97,12 +100,13 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
         }
     }
 
-    /// What becomes of the old node's tasks and data. The new one has its labels, and none of its volumes.
+    /// What becomes of the old node's tasks and data. The new one has its labels, and none of its volumes but the claimed ones that are moved.
     public static Relocation relocation(
-            ClusterContext clusterContext, NodeSummary old, Machine next)
+            ClusterContext clusterContext, NodeSummary old, Machine next, boolean movesVolumes)
             throws InterruptedException {
         return Forecast.of(Apis.of(clusterContext).manager().client())
                 .join(next.name(), old.manager(), old.spec().textMap("Labels"), next.memoryBytes())
+                .movingVolumes(movesVolumes)
                 .remove(List.of(old))
                 .result();
     }
@@ -111,11 +115,21 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     ///
     /// @throws BeltException.Conflict if one is pinned to the node
     /// @throws BeltException.Refused if its tasks have no other place for another reason
-    public static void requireMovable(NodeSummary old, Relocation relocation) {
+    public static void requireMovable(NodeSummary old, Machine next, Relocation relocation) {
         if (old.state().equals("down")) {
             return;
         }
         for (Relocation.Stranded each : relocation.stranded()) {
+            if (each.claimed()) {
+                throw new BeltException.Refused(
+                                ServiceProblem.NO_ROOM,
+                                old.hostname() + " stays: " + each.describe())
+                        .withRemedy(
+                                "belt node replace --move-volumes "
+                                        + old.hostname()
+                                        + " "
+                                        + next.name());
+            }
             if (each.pinned()) {
                 throw new BeltException.Conflict(
                                 JoinProblem.PINNED, old.hostname() + " stays: " + each.describe())
@@ -133,7 +147,9 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
 
     /// @param old the node that leaves
     /// @param next the machine that takes its place
-    public void run(NodeSummary old, Machine next) throws InterruptedException {
+    /// @param moves of its volumes to that machine
+    public void run(NodeSummary old, Machine next, List<VolumeMove> moves)
+            throws InterruptedException {
         Apis apis = Apis.of(clusterContext);
         var nodes = new NodeChanges(clusterContext, apis);
         Map<String, String> place =
@@ -164,6 +180,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
                                 .done("is a " + old.role(), _ -> true),
                         _ -> {
                             progress.state(old.hostname(), "moving its tasks");
+                            new VolumeMover(clusterContext).run(moves);
                             new Evacuation(clusterContext, apis).remove(old.id(), old.manager());
                         },
                         _ -> finish(apis, nodes, old.hostname(), next)));

@@ -1,5 +1,6 @@
 package belt.operations.relocation;
 
+import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,6 +48,11 @@ public final class Forecast {
     /// Those whose tasks may no longer meet their constraints.
     private final Set<String> changed = new LinkedHashSet<>();
 
+    /// By their volumes' names.
+    private final Map<String, ClaimSummary> claims = new HashMap<>();
+
+    private boolean movesVolumes;
+
     private final Set<Relocation.Data> data = new LinkedHashSet<>();
     private final List<Relocation.Stranded> stranded = new ArrayList<>();
 
@@ -62,6 +69,7 @@ public final class Forecast {
                 scheduling.alter(node.id());
             }
         }
+        client.claims().forEach(claim -> claims.put(claim.volume(), claim));
         for (ServiceSummary service : client.services()) {
             services.put(service.id(), service);
             scheduling.put(service.id(), service.spec());
@@ -94,6 +102,12 @@ public final class Forecast {
                 }
             }
         }
+        return this;
+    }
+
+    /// The claimed volumes of drained nodes go along with their tasks.
+    public Forecast movingVolumes(boolean moves) {
+        movesVolumes = moves;
         return this;
     }
 
@@ -176,6 +190,14 @@ public final class Forecast {
             }
             evicted(node)
                     .forEach((service, own) -> {
+                        if (!movesVolumes
+                                && claims.values().stream()
+                                        .anyMatch(claim ->
+                                                claim.nodeId().equals(node.key())
+                                                        && claim.holds(service))) {
+                            strand(service, own, node, Relocation.CLAIMED);
+                            return;
+                        }
                         // a task that waits goes to whichever node has room first
                         if (returning.stream()
                                 .anyMatch(other ->
@@ -264,6 +286,19 @@ public final class Forecast {
 
     /// A node that leaves takes along what ended tasks have written, and the only place of services that have no task now.
     private void abandon(PlannedNode node) {
+        for (ClaimSummary claim : claims.values()) {
+            if (claim.nodeId().equals(node.key()) && !movesVolumes) {
+                String user =
+                        services.values().stream()
+                                .filter(claim::holds)
+                                .min(Comparator.comparing(ServiceSummary::isJob))
+                                .map(ServiceSummary::name)
+                                .orElse("");
+                data.add(
+                        new Relocation.Data(
+                                new LocalMount("volume", claim.volume()), user, node.name()));
+            }
+        }
         for (ServiceSummary service : services.values()) {
             List<TaskSummary> own =
                     tasks.started(node.key()).stream()
@@ -310,9 +345,18 @@ public final class Forecast {
     private void leaveData(ServiceSummary service, TaskSummary task, PlannedNode node) {
         if (task.nodeId().equals(node.key())) { // else only this forecast has put it there
             mounts(service, task, node)
+                    .filter(mount -> !isMoved(mount, service, node))
                     .forEach(mount ->
                             data.add(new Relocation.Data(mount, service.name(), node.name())));
         }
+    }
+
+    /// Whether a volume has left a node, or will.
+    private boolean isMoved(LocalMount mount, ServiceSummary service, PlannedNode node) {
+        ClaimSummary claim = claims.get(mount.source());
+        return claim != null
+                && claim.holds(service)
+                && (movesVolumes || !claim.nodeId().equals(node.key()));
     }
 
     private static Stream<LocalMount> mounts(

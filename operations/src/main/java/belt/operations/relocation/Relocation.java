@@ -22,7 +22,12 @@ public record Relocation(List<Data> data, List<Stranded> stranded, String doubt)
     /// No task is concerned.
     public static final Relocation NONE = new Relocation(List.of(), List.of(), "");
 
+    /// Why a task that stays with its volumes has no other place.
+    static final String CLAIMED = "its volumes are claimed there";
+
     /// Data that a service has on a node and will not have elsewhere.
+    ///
+    /// @param service empty for a claimed volume that none uses
     public record Data(LocalMount mount, String service, String node) {
         private PlannedChange planned(boolean stops) {
             return PlannedChange.update(
@@ -30,13 +35,17 @@ public record Relocation(List<Data> data, List<Stranded> stranded, String doubt)
                     mount.source(),
                     "stays behind on "
                             + node
-                            + ": service "
-                            + service
-                            + (stops ? " stops" : " continues without its content"));
+                            + (service.isEmpty()
+                                    ? ""
+                                    : ": service "
+                                            + service
+                                            + (stops
+                                                    ? " stops"
+                                                    : " continues without its content")));
         }
 
         private String text() {
-            return mount.text() + " of " + service + " on " + node;
+            return mount.text() + (service.isEmpty() ? "" : " of " + service) + " on " + node;
         }
     }
 
@@ -62,6 +71,11 @@ public record Relocation(List<Data> data, List<Stranded> stranded, String doubt)
                     tasks.isEmpty() ? "service" : "task",
                     tasks.isEmpty() ? service : Risks.named(tasks),
                     "no other place than " + node + " (" + reason + ")" + with);
+        }
+
+        /// Whether they could go if their volumes did.
+        public boolean claimed() {
+            return reason.equals(CLAIMED);
         }
 
         /// The fact, for a message.
@@ -127,9 +141,14 @@ public record Relocation(List<Data> data, List<Stranded> stranded, String doubt)
                                         ServiceProblem.NO_ROOM,
                                         first.node() + ": " + first.describe())
                                 .withDetail(
-                                        "its tasks keep running; to stop them until the node is active again:")
+                                        first.claimed()
+                                                ? "its tasks keep running; to take their volumes along:"
+                                                : "its tasks keep running; to stop them until the node is active again:")
                                 .withRemedy(
-                                        "belt node update --availability drain " + first.node()));
+                                        (first.claimed()
+                                                        ? "belt node drain --move-volumes "
+                                                        : "belt node update --availability drain ")
+                                                + first.node()));
     }
 
     /// Without the data of services that an earlier plan has named.

@@ -126,6 +126,23 @@ public final class Convergence {
                         });
     }
 
+    /// Waits for the end of a job's present run, also if it has a schedule.
+    ///
+    /// @throws BeltException as {@link #await}
+    public void awaitRun(String job) throws InterruptedException {
+        var wait = new Wait(job, Instant.MAX);
+        new Polling(invocation)
+                .require(
+                        job + " has completed",
+                        CoreProblem.DEADLINE,
+                        () -> {
+                            ClusterClient client = apis.manager().client();
+                            ServiceSummary now = client.requireService(job);
+                            return wait.isDone(
+                                    client, now, JobRun.of(now, tasks(client, now)), Progress.NONE);
+                        });
+    }
+
     /// Waiting for one service.
     private final class Wait {
         private final String service;
@@ -188,6 +205,12 @@ public final class Convergence {
             if (run.complete()) {
                 progress.done(name, run.text());
                 return true;
+            }
+            if (run.failed()
+                    && now.spec().text(ServiceField.RESTART.path("Condition")).equals("none")) {
+                progress.failed(name, run.error());
+                throw Stalled.problem(
+                        client, name, new StallDetector.Stall(run.error(), run.open()));
             }
             progress.state(name, run.text());
             endIfStalled(client, now, run.open(), progress);

@@ -53,7 +53,10 @@ public final class Images {
                     String image = spec.text(IMAGE);
                     boolean changed = live.service(name).filter(it -> same(it, spec)).isEmpty();
                     boolean wanted = when == Resolve.ALWAYS || when == Resolve.CHANGED && changed;
-                    if (wanted && !ImageName.pinned(image) && !HelloSource.makes(image)) {
+                    if (wanted
+                            && !image.isEmpty()
+                            && !ImageName.pinned(image)
+                            && !HelloSource.makes(image)) {
                         ask.add(image);
                     }
                 });

@@ -11,7 +11,7 @@ import belt.operations.api.Apis;
 import belt.operations.invocation.Invocation;
 import belt.operations.service.Convergence;
 import belt.operations.service.Dependency;
-import belt.operations.service.FailedJobs;
+import belt.operations.service.JobStart;
 import belt.operations.service.ResourceKind;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -71,7 +71,7 @@ public final class StackRun {
     private void await(StackStep.Await wait, StackPlan plan) throws InterruptedException {
         Dependency dependency = wait.dependency();
         boolean changed = StackPlan.deployed(plan.steps()).contains(dependency.service());
-        if (!changed && FailedJobs.retry(manager(), dependency.service())) {
+        if (!changed && JobStart.retry(manager(), dependency.service())) {
             invocation
                     .out()
                     .say("the last run of " + dependency.service() + " failed: running it again");

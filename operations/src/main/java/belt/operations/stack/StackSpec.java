@@ -23,6 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -64,6 +65,7 @@ public record StackSpec(
                         services.put(
                                 scoped(name, key),
                                 ServiceForm.of(name, key, service, compose).spec()));
+        services.putAll(new StackVolumes(name, compose).backups());
         return new StackSpec(name, compose, networks(name, compose), files, services);
     }
 
@@ -105,6 +107,11 @@ public record StackSpec(
         return LiveStack.belongs(labels, name);
     }
 
+    /// Advice on volumes whose data a task could leave behind.
+    public Optional<String> findVolumeNotice() {
+        return new StackVolumes(name, compose).findNotice();
+    }
+
     /// What a service waits for. A job with a schedule is not waited for.
     List<Dependency> dependencies(String service) {
         JsonObject all =
@@ -135,6 +142,7 @@ public record StackSpec(
     public Set<String> images() {
         return services.values().stream()
                 .map(spec -> spec.text("Labels", IMAGE_LABEL))
+                .filter(image -> !image.isEmpty())
                 .collect(Collectors.toSet());
     }
 

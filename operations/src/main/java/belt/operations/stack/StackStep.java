@@ -7,6 +7,7 @@ import belt.client.SharedFile;
 import belt.client.SharedFile.Kind;
 import belt.operations.plan.PlannedChange;
 import belt.operations.service.Dependency;
+import belt.operations.volume.BackupJob;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,7 +57,10 @@ public sealed interface StackStep {
         @Override
         public PlannedChange planned() {
             var text =
-                    new StringBuilder(spec.text("Labels", StackSpec.IMAGE_LABEL))
+                    new StringBuilder(
+                                    spec.has("Labels", BackupJob.LABEL)
+                                            ? "backups of " + spec.text("Labels", BackupJob.LABEL)
+                                            : spec.text("Labels", StackSpec.IMAGE_LABEL))
                             .append(", ")
                             .append(ServiceSummary.describeMode(spec));
             PublishedPort.in(spec).forEach(port -> text.append(", ").append(port));

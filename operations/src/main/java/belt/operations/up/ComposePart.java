@@ -69,6 +69,7 @@ public final class ComposePart {
         String name = compose.name().isEmpty() ? file.name() : compose.name();
         StackSpec spec = StackSpec.of(name, compose, invocation.environment());
         refuseSharedPorts(file, spec);
+        spec.findVolumeNotice().ifPresent(invocation.out()::warn);
         return new ComposePart(
                 invocation,
                 file,

@@ -3,6 +3,7 @@ package belt.cli.command.node;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -16,10 +17,17 @@ import belt.operations.operation.OperationRecorder;
 import belt.operations.plan.PlannedChange;
 import belt.operations.power.Evacuation;
 import belt.operations.relocation.Forecast;
+import belt.operations.service.ServiceProblem;
+import belt.operations.volume.VolumeMove;
+import belt.operations.volume.VolumeMover;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// `belt node drain`.
 final class NodeDrain implements Command {
+    private final Opt<Boolean> moveVolumes =
+            Opt.flag("--move-volumes").help("move their claimed volumes to other nodes first");
+
     @Override
     public Spec spec() {
         return Spec.of(
@@ -27,6 +35,7 @@ final class NodeDrain implements Command {
                         "node drain",
                         "Move the tasks off nodes, and wait until they run elsewhere")
                 .arguments("NODE…")
+                .options(moveVolumes)
                 .example("belt node drain node2", "before its machine is switched off")
                 .example("belt node update --availability active node2", "it gets tasks again")
                 .note(
@@ -42,8 +51,20 @@ final class NodeDrain implements Command {
         List<NodeSummary> nodes = NodeNames.require(call, apis.manager(), call.arguments());
         var guard =
                 new RelocationGuard(
-                        call, Forecast.of(apis.manager().client()).drain(nodes).result());
-        return Execution.of(call, nodes, NodeDrain::planned)
+                        call,
+                        Forecast.of(apis.manager().client())
+                                .movingVolumes(call.has(moveVolumes))
+                                .drain(nodes)
+                                .result());
+        List<VolumeMove> moves =
+                call.has(moveVolumes) ? VolumeMove.off(apis.manager().client(), nodes) : List.of();
+        moves.forEach(VolumeMove::check);
+        return Execution.of(
+                        call,
+                        Stream.concat(
+                                        moves.stream().map(VolumeMove::planned),
+                                        nodes.stream().map(NodeDrain::planned))
+                                .toList())
                 .guarded(guard::confirmMove)
                 .run(() -> {
                     List<String> names = nodes.stream().map(NodeSummary::hostname).toList();
@@ -57,8 +78,14 @@ final class NodeDrain implements Command {
                                         clusterContext, call.again(), call.interrupts()::cancelled)
                                 .run(
                                         Progress.NONE,
-                                        _ -> new Evacuation(clusterContext, apis).drain(nodes));
+                                        _ -> {
+                                            new VolumeMover(clusterContext).run(moves);
+                                            new Evacuation(clusterContext, apis).drain(nodes);
+                                        });
                     } catch (BeltException.Refused e) {
+                        if (e.code() != ServiceProblem.NO_ROOM) {
+                            throw e;
+                        }
                         throw e.withDetail(
                                 "the nodes have their availability back; tasks that have moved stay where they are. To drain all the same:"
                                         + " belt node update --availability drain "

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The nodes that a command names: by selector, id, an id's beginning, or `self` for the one that answers.
-final class NodeNames {
+public final class NodeNames {
     private NodeNames() {}
 
     /// @param words the operator's; none means `self`
@@ -33,7 +33,7 @@ final class NodeNames {
 
     /// @param name id, host name, or an id's beginning
     /// @throws BeltException.NotFound naming the nearest nodes
-    static NodeSummary require(ClusterClient client, String name) {
+    public static NodeSummary require(ClusterClient client, String name) {
         try {
             return client.requireNode(name);
         } catch (BeltException.NotFound e) {

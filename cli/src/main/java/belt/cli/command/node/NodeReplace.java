@@ -3,6 +3,7 @@ package belt.cli.command.node;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.command.op.RecordedOperation;
@@ -17,20 +18,27 @@ import belt.operations.invocation.RequestProblem;
 import belt.operations.plan.PlannedChange;
 import belt.operations.power.NodeReplacement;
 import belt.operations.state.Journal;
+import belt.operations.volume.ClaimedVolume;
+import belt.operations.volume.VolumeMove;
 import belt.provider.Machine;
+import java.util.ArrayList;
 import java.util.List;
 
 /// `belt node replace`.
 final class NodeReplace implements Command {
+    private final Opt<Boolean> moveVolumes =
+            Opt.flag("--move-volumes").help("move the claimed volumes of OLD to NEW");
+
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.NODES, "node replace", "Put a machine in the place of a node")
                 .arguments("OLD NEW")
+                .options(moveVolumes)
                 .example("belt node replace node2 node5", "node5 gets its labels, role and tasks")
                 .note(
                         "NEW is a machine that belt has made a node of: belt create. OLD is demoted if it is a manager, its tasks move,"
                                 + " and it leaves the cluster; its machine stays until belt rm. After an interruption the same command"
-                                + " continues. Volumes are not copied: if a service has one on OLD, it needs --accept-risk data-loss.");
+                                + " continues. If a volume stays behind on OLD, it needs --accept-risk data-loss.");
     }
 
     @Override
@@ -55,17 +63,26 @@ final class NodeReplace implements Command {
         NodeReplacement.requireFree(clusterContext, old, next);
         NodeReplacement.requireDaemon(clusterContext, next);
         var guard =
-                new RelocationGuard(call, NodeReplacement.relocation(clusterContext, old, next));
-        return Execution.of(
+                new RelocationGuard(
                         call,
-                        List.of(
-                                PlannedChange.create(
-                                        "node", next.name(), "joins as a " + old.role()),
-                                PlannedChange.remove(
-                                        "node", old.hostname(), "its tasks move, and it leaves")))
+                        NodeReplacement.relocation(
+                                clusterContext, old, next, call.has(moveVolumes)));
+        List<VolumeMove> moves =
+                !call.has(moveVolumes)
+                        ? List.of()
+                        : ClaimedVolume.list(manager).stream()
+                                .filter(each -> each.claim().nodeId().equals(old.id()))
+                                .map(each -> new VolumeMove(each, next.name()))
+                                .toList();
+        moves.forEach(VolumeMove::check);
+        var changes = new ArrayList<PlannedChange>();
+        changes.add(PlannedChange.create("node", next.name(), "joins as a " + old.role()));
+        moves.forEach(move -> changes.add(move.planned()));
+        changes.add(PlannedChange.remove("node", old.hostname(), "its tasks move, and it leaves"));
+        return Execution.of(call, changes)
                 .guarded(() -> {
                     guard.show();
-                    NodeReplacement.requireMovable(old, guard.relocation());
+                    NodeReplacement.requireMovable(old, next, guard.relocation());
                     guard.ask();
                 })
                 .asking("Replace node " + old.hostname() + " by " + next.name() + "?")
@@ -77,12 +94,12 @@ final class NodeReplace implements Command {
                                 next,
                                 each -> {
                                     each.progress().expect(2);
-                                    each.run(old, next);
+                                    each.run(old, next, moves);
                                 }));
     }
 
     /// The old node has left already. After an interruption in the last step something may be left to do.
-    private static int finish(Call call, ClusterContext clusterContext, String old, Machine next)
+    private int finish(Call call, ClusterContext clusterContext, String old, Machine next)
             throws InterruptedException {
         return Execution.of(
                         call, PlannedChange.keep("node", next.name(), "has the place of " + old))
@@ -96,14 +113,17 @@ final class NodeReplace implements Command {
         void run(NodeReplacement replacement) throws InterruptedException;
     }
 
-    private static void run(
-            Call call, ClusterContext clusterContext, String old, Machine next, Work work)
+    private void run(Call call, ClusterContext clusterContext, String old, Machine next, Work work)
             throws InterruptedException {
         // by its name, since an id is unknown once the node has left
         RecordedOperation.run(
                 call,
                 clusterContext,
-                "belt node replace " + old + " " + next.name(),
+                "belt node replace "
+                        + (call.has(moveVolumes) ? "--move-volumes " : "")
+                        + old
+                        + " "
+                        + next.name(),
                 "node replace",
                 progress -> work.run(new NodeReplacement(clusterContext, progress)));
         if (isFromFile(call, clusterContext)) {

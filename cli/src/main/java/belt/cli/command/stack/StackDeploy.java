@@ -62,6 +62,7 @@ final class StackDeploy implements Command {
     public int run(Call call) throws InterruptedException {
         String name = stackName(call.argument(0));
         StackSpec read = StackSpec.of(name, compose.read(call), call.io().environment());
+        read.findVolumeNotice().ifPresent(call.out()::warn);
         Apis apis = call.apis();
         ClusterClient manager = apis.manager().client();
         Map<String, Secret> logins =

@@ -1,0 +1,44 @@
+package belt.cli.command.volume;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Exit;
+import belt.cli.command.Spec;
+import belt.cli.output.View;
+import belt.cli.term.Tint;
+import belt.operations.volume.ClaimedVolume;
+import java.util.LinkedHashMap;
+
+/// `belt volume ls`.
+final class VolumeLs implements Command {
+    @Override
+    public Spec spec() {
+        return Spec.of(Spec.Group.SERVICES, "volume ls", "List the claimed volumes and their nodes")
+                .example("belt volume ls", "where the data is, and which services stay with it")
+                .note(
+                        "A compose file claims a volume with x-belt: {claim: true}. All volumes of one node: belt --host NODE docker volume ls.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        call.out().list(view(), ClaimedVolume.list(call.apis().manager().client()));
+        return Exit.DONE;
+    }
+
+    private static View<ClaimedVolume> view() {
+        return View.<ClaimedVolume>of("volume", ClaimedVolume::name)
+                .column("NAME", ClaimedVolume::name)
+                .column("NODE", each -> each.claim().hostname())
+                .column("STATE", ClaimedVolume::state)
+                .tinted(each -> each.reachable() ? Tint.GOOD : Tint.BAD)
+                .column("SERVICES", each -> String.join(", ", each.serviceNames()))
+                .data(each -> {
+                    var data = new LinkedHashMap<String, Object>();
+                    data.put("name", each.name());
+                    data.put("node", each.claim().hostname());
+                    data.put("state", each.state());
+                    data.put("services", each.serviceNames());
+                    return data;
+                });
+    }
+}

@@ -1,0 +1,86 @@
+package belt.cli.command.volume;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Execution;
+import belt.cli.command.Spec;
+import belt.cli.output.Result;
+import belt.client.ClusterClient;
+import belt.core.BeltException;
+import belt.operations.api.Apis;
+import belt.operations.api.NodeSelection;
+import belt.operations.invocation.Risk;
+import belt.operations.invocation.Risks;
+import belt.operations.plan.PlannedChange;
+import belt.operations.volume.ClaimedVolume;
+import belt.operations.volume.VolumeProblem;
+import java.util.List;
+
+/// `belt volume rm`.
+final class VolumeRm implements Command {
+    @Override
+    public Spec spec() {
+        return Spec.of(Spec.Group.SERVICES, "volume rm", "Remove claimed volumes with their data")
+                .arguments("VOLUME…")
+                .example("belt volume rm shop_data", "after belt stack rm shop")
+                .note(
+                        "Refused while a service claims it. Of a node that is down or gone only the claim is removed.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        Apis apis = call.apis();
+        List<ClaimedVolume> all = ClaimedVolume.list(apis.manager().client());
+        List<ClaimedVolume> volumes =
+                call.arguments().stream()
+                        .distinct()
+                        .map(name -> ClaimedVolume.require(all, name))
+                        .toList();
+        volumes.forEach(VolumeRm::requireUnused);
+        String names = Risks.named(volumes.stream().map(ClaimedVolume::name).toList());
+        return Execution.of(
+                        call,
+                        volumes,
+                        each ->
+                                PlannedChange.remove(
+                                        "volume",
+                                        each.name(),
+                                        (each.reachable() ? "with its data on " : "its claim on ")
+                                                + each.claim().hostname()))
+                .guarded(() ->
+                        Risks.accept(
+                                call.invocation(),
+                                "the data of " + names + " is given up",
+                                Risk.DATA_LOSS))
+                .run(() -> {
+                    for (ClaimedVolume volume : volumes) {
+                        if (volume.reachable()) {
+                            ClusterClient node =
+                                    apis.of(
+                                            NodeSelection.one(
+                                                    call.invocation(), volume.claim().hostname()));
+                            if (node.findVolume(volume.name()).isPresent()) {
+                                apis.changes(node).removeVolume(volume.name());
+                            }
+                        }
+                        apis.changes(apis.manager().client()).removeClaim(volume.claim());
+                        call.out()
+                                .result(
+                                        Result.of("volume", volume.name(), "removed"),
+                                        volume.name());
+                    }
+                });
+    }
+
+    private static void requireUnused(ClaimedVolume volume) {
+        if (!volume.services().isEmpty()) {
+            throw new BeltException.Conflict(
+                            VolumeProblem.IN_USE,
+                            "volume "
+                                    + volume.name()
+                                    + " is claimed by "
+                                    + Risks.named(volume.serviceNames()))
+                    .withRemedy("belt service rm " + String.join(" ", volume.serviceNames()));
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package belt.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// A PostgreSQL database on a claimed volume: its rows survive moves, faults in them, and the loss of its node.
+@Tag("full")
+class VolumesIT extends SharedCluster {
+    /// This host's PostgreSQL with its libraries, and a shell.
+    private static final String IMAGE =
+            """
+            bin=$(ls -d /usr/lib/postgresql/*/bin | tail -n 1)
+            mkdir -p root/{bin,etc,data,tmp}; chmod 1777 root/tmp; chown 70 root/data; chmod 700 root/data
+            cp /bin/busybox root/bin; for name in sh ls sleep mv rm dd; do ln -s busybox root/bin/$name; done
+            echo 'pg:x:70:70::/tmp:/bin/sh' >root/etc/passwd
+            files=$(ls $bin/{postgres,initdb,psql} ${bin%/bin}/lib/{plpgsql,dict_snowball}.so)
+            cp -rL --parents $files $(ldd $files | grep -o '=> /[^ ]*' | cut -c4- | sort -u) /lib*/ld-linux* /usr/share/postgresql /usr/share/zoneinfo/UTC root
+            tar -c -C root . >postgres.tar
+            """;
+
+    private static final String FILE =
+            """
+            services:
+              db:
+                image: postgres
+                user: "70"
+                command: [sh, -c, "[ -e /data/PG_VERSION ] || initdb -N --no-locale; exec postgres -k /tmp"]
+                environment: {PGDATA: /data, PGHOST: /tmp, PGDATABASE: postgres}
+                healthcheck: {test: [CMD, psql, -c, select], interval: 1s, retries: 300}
+                stop_signal: SIGINT
+                volumes: ["data:/data"]
+                deploy: {placement: {constraints: [node.role==worker]}, restart_policy: {delay: 1s}, update_config: {monitor: 1s}}
+            volumes:
+              data:
+                x-belt:
+                  backup: {repository: /srv/backups, password: key, before: psql -c checkpoint, keep: 2, schedule: "0 0 29 2 *"}
+            secrets: {key: {content: PASSWORD}}
+            """;
+
+    private static final String WHERE = "belt volume ls -o 'template={{node}} {{state}}'";
+
+    private final Terminal sh = new Terminal();
+
+    @Override
+    List<String> programs() {
+        return List.of("restic", "pg_ctlcluster");
+    }
+
+    @Override
+    void make() throws IOException {
+        sh.open(operator);
+        sh.ok(
+                IMAGE
+                        + """
+                        belt cluster new --driver local demo; belt use demo
+                        belt create 1gb 'node[1:4]'; belt init node1; belt join node2
+                        for node in node{2..4}; do
+                            belt --host $node docker import -c "ENV PATH=$bin:/bin" - postgres <postgres.tar
+                            belt scp /usr/bin/restic $node:/usr/local/bin/
+                        done
+                        """);
+        deploy("right");
+        sh.ok("belt join node3");
+        sql("create table orders as select n from generate_series(1, 1000) n");
+    }
+
+    @Override
+    void remove() {
+        sh.ok("belt rm -y --accept-risk data-loss,lose-quorum @all");
+    }
+
+    @Override
+    String portrait() {
+        return operator.portrait(List.of("node1", "node2", "node3"));
+    }
+
+    private void deploy(String password) throws IOException {
+        Files.writeString(
+                operator.folder().resolve("compose.yaml"), FILE.replace("PASSWORD", password));
+        sh.ok("belt stack deploy --resolve-image never shop");
+    }
+
+    private String sql(String statement) {
+        return sh.ok("belt exec shop_db -- psql -Atc '" + statement + "'");
+    }
+
+    private void assertRows(int count, String node) throws InterruptedException {
+        sh.await(
+                WHERE + "; belt exec shop_db -- psql -Atc 'select count(*) from orders'",
+                node + " in use\n" + count);
+    }
+
+    @Test
+    @UsesItUp
+    void rowsSurviveMovesAndTheLossOfTheirNode() throws Exception {
+        assertRows(1000, "node2");
+        aFullDiskEndsTheMoveAndChangesNothing();
+        aKilledMoveLapses();
+
+        assertThat(sh.fails(10, "belt node drain node2"))
+                .contains("belt node drain --move-volumes node2");
+        sh.ok("belt node drain --move-volumes node2; belt node update --availability active node2");
+        assertRows(1000, "node3");
+        assertThat(sh.ok("belt --host node2 docker volume ls -q")).isEmpty();
+
+        sql("insert into orders values (1001)");
+        sh.ok("belt node replace -y --move-volumes node3 node4");
+        assertRows(1001, "node4");
+
+        sh.ok("belt volume backup shop_data");
+        sql("delete from orders");
+        aWrongPasswordChangesNothing();
+
+        // the repository stands for a folder that all nodes mount
+        sh.ok("belt ssh node4 -- tar -c -C /srv backups | belt ssh node2 -- tar -x -C /srv");
+        assertThat(sh.fails(10, "belt rm -y node4")).contains("volume shop_data");
+        sh.ok("belt rm -y --accept-risk data-loss node4");
+        sh.await("belt why shop_db", ".*volume shop_data is on node4.*");
+        sh.ok("belt volume restore -y --accept-risk data-loss shop_data node2");
+        assertRows(1001, "node2");
+    }
+
+    private void aFullDiskEndsTheMoveAndChangesNothing() throws InterruptedException {
+        String folder = "/var/lib/docker/volumes/shop_data";
+        // enough bytes and too few files, so that it fails in the middle
+        sh.ssh(
+                "node3",
+                "mkdir -p %1$s; mount -t tmpfs -o size=500m,nr_inodes=200 tmpfs %1$s"
+                        .formatted(folder));
+        assertThat(sh.fails(1, "belt volume move -y shop_data node3"))
+                .contains("No space left on device", "its data is whole on node2");
+        sh.ssh("node3", "umount %1$s; mkdir %1$s/_data".formatted(folder));
+        assertRows(1000, "node2");
+    }
+
+    private void aKilledMoveLapses() throws InterruptedException {
+        sh.ok(
+                """
+                belt volume move -y shop_data node3 2>move.log &
+                until belt volume ls | grep moving || ! kill -0 $!; do :; done
+                kill -9 $!
+                """);
+        assertRows(1000, "node2");
+    }
+
+    private void aWrongPasswordChangesNothing() throws Exception {
+        deploy("wrong");
+        assertThat(sh.fails(1, "belt volume backup shop_data")).contains("wrong password");
+        assertThat(sh.fails(1, "belt volume restore -y --accept-risk data-loss shop_data"))
+                .contains("wrong password", "the volume is as it was");
+        assertRows(0, "node4");
+        deploy("right");
+    }
+}
