@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /// Begins many TCP connections to some targets, evenly over a time, and counts the answers. Nothing is sent twice, so the
@@ -39,7 +38,10 @@ record Handshakes(String from, List<Target> targets) {
     record Target(Purpose purpose, InetSocketAddress address, boolean udp, String service) {}
 
     /// Runs in the calling thread's namespace.
-    List<Attempt> run(Duration window) throws IOException, InterruptedException {
+    ///
+    /// @param turn the number of this run. Connection tracking remembers an unanswered packet for two minutes, with the task that was chosen
+    ///     for it, so runs take turns with the source ports
+    List<Attempt> run(Duration window, int turn) throws IOException, InterruptedException {
         if (targets.isEmpty()) {
             return List.of();
         }
@@ -48,7 +50,9 @@ record Handshakes(String from, List<Target> targets) {
         Duration pause =
                 (window.compareTo(WAY_BACK) > 0 ? window.minus(WAY_BACK) : window)
                         .dividedBy(rounds);
-        int first = RandomGenerator.getDefault().nextInt();
+        // rises with the clock, as TCP's does: tracking discards the answer to a number below one
+        // that it remembers
+        int first = (int) (System.nanoTime() / 4_000);
         var sources = new ArrayList<Optional<InetAddress>>();
         for (Target target : targets) {
             sources.add(findSource(target.address()));
@@ -58,7 +62,7 @@ record Handshakes(String from, List<Target> targets) {
             for (int round = 0; round < rounds; round++) {
                 for (int i = 0; i < targets.size(); i++) {
                     Target target = targets.get(i);
-                    int port = target.purpose().port(first / 2 + round);
+                    int port = target.purpose().port(turn * MAX_ROUNDS + round);
                     if (target.udp()) {
                         sendDatagram(port, target.address());
                     } else if (sources.get(i).isPresent()) {

@@ -48,6 +48,9 @@ final class WayProbe {
     /// There is one {@link StandIn} for each bridge.
     private final ReentrantLock turn = new ReentrantLock();
 
+    /// Counts the runs; changed only with `turn`.
+    private volatile int run;
+
     WayProbe(Host host, Upstreams upstreams) {
         this.host = host;
         this.upstreams = upstreams;
@@ -58,6 +61,7 @@ final class WayProbe {
     WayReport run(Destinations destinations, String peer, List<String> neighbours, Duration window)
             throws InterruptedException {
         turn.lockInterruptibly();
+        run++;
         List<StandIn> standIns =
                 StandIn.BRIDGES.stream().map(each -> new StandIn(host, each)).toList();
         try {
@@ -94,7 +98,8 @@ final class WayProbe {
                 new Handshakes(
                         "",
                         Stream.concat(outside.stream(), published(destinations, peer)).toList());
-        jobs.add(new Fanout.Job<>("the node", () -> host.in(Host.NODE, () -> own.run(window))));
+        jobs.add(
+                new Fanout.Job<>("the node", () -> host.in(Host.NODE, () -> own.run(window, run))));
         var resolvers = new NameQuestion("", upstreams.of(""), ".");
         if (!resolvers.servers().isEmpty()) {
             jobs.add(
@@ -116,7 +121,7 @@ final class WayProbe {
             jobs.add(
                     new Fanout.Job<>(
                             each.bridge(),
-                            () -> host.in(each.place(), () -> handshakes.run(window))));
+                            () -> host.in(each.place(), () -> handshakes.run(window, run))));
         }
         jobs.addAll(fromTasks(destinations, outside, window));
         var attempts = new ArrayList<Attempt>();
@@ -214,7 +219,7 @@ final class WayProbe {
                 jobs.add(
                         new Fanout.Job<>(
                                 network.name(),
-                                () -> task.namespace().call(() -> handshakes.run(window))));
+                                () -> task.namespace().call(() -> handshakes.run(window, run))));
                 if (!network.services().isEmpty()) {
                     InetAddress server =
                             InetAddress.ofLiteral(

@@ -1,0 +1,82 @@
+package belt.overlay.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.linux.Capabilities;
+import belt.linux.Command;
+import belt.linux.NetNamespace;
+import belt.net.probe.Purpose;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// What a broken way leaves in the kernel's connection tracking must not count as loss once the way is mended.
+class HandshakesIT {
+    private static final String NAME = "blt" + ProcessHandle.current().pid() + "syn";
+    private static final String RULES =
+            """
+            flush ruleset
+            table ip t {
+                chain out { type nat hook output priority -100; tcp dport 80 dnat to 127.0.0.1:%d; }
+                chain in { type filter hook input priority 0; tcp dport %d drop; }
+            }
+            """;
+
+    private final NetNamespace namespace = NetNamespace.named(NAME);
+    private final Handshakes handshakes =
+            new Handshakes(
+                    "",
+                    List.of(
+                            new Handshakes.Target(
+                                    Purpose.PUBLISHED,
+                                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 80),
+                                    false,
+                                    "web")));
+
+    @BeforeEach
+    void open() throws InterruptedException {
+        Assumptions.assumeTrue(
+                Capabilities.own()
+                        .missing(Capabilities.Right.SYS_ADMIN, Capabilities.Right.NET_ADMIN)
+                        .isEmpty(),
+                "network namespaces need root: sudo ./mvnw verify");
+        Command.of("ip", "netns", "add", NAME).output();
+        Command.of("ip", "-n", NAME, "link", "set", "dev", "lo", "up").output();
+    }
+
+    @AfterEach
+    void remove() throws InterruptedException {
+        if (namespace.exists()) {
+            Command.of("ip", "netns", "del", NAME).run();
+        }
+    }
+
+    private Attempt probe(int task, int dropped, int turn) throws InterruptedException {
+        Command.of("nft", "-f", "-")
+                .in(namespace)
+                .withStdin(RULES.formatted(task, dropped))
+                .output();
+        return namespace.call(() -> handshakes.run(Duration.ofMillis(60), turn)).getFirst();
+    }
+
+    @Test
+    void theNextRunDoesNotGoToATaskThatIsGone() throws InterruptedException {
+        for (int turn = 0; turn < 8; turn += 2) {
+            assertThat(probe(81, 81, turn).answered()).isZero();
+            assertThat(probe(82, 81, turn + 1).answered()).isEqualTo(60);
+        }
+    }
+
+    @Test
+    void portsThatComeRoundAgainAreAnswered() throws InterruptedException {
+        for (int turn = 0; turn < 8; turn++) {
+            assertThat(probe(81, 81, turn).answered()).isZero();
+            assertThat(probe(81, 82, turn).answered()).isEqualTo(60);
+        }
+    }
+}
