@@ -38,6 +38,9 @@ public final class NodeSelection {
             throws InterruptedException {
         ClusterState cluster = invocation.cluster();
         Selector selector = Selector.of(words, invocation.limits().names());
+        if (!words.isEmpty() && selector.namesOnly()) {
+            return cluster.inventory().require(selector.names());
+        }
         List<Machine> all =
                 selector.asksForStates()
                         ? MachineOperations.shown(ClusterContext.of(invocation, cluster)).machines()

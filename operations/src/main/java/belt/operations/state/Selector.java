@@ -83,7 +83,25 @@ public final class Selector {
 
     /// Whether all words are names and patterns, which say themselves what they mean.
     public boolean namesOnly() {
-        return words.stream().noneMatch(word -> word.matches("[@!].*|.*[*?=].*"));
+        for (String word : words) {
+            if (word.startsWith("@")
+                    || word.startsWith("!")
+                    || word.contains("*")
+                    || word.contains("?")
+                    || word.contains("=")) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// The names that the words stand for, each once, if they are {@link #namesOnly}.
+    public List<String> names() {
+        var names = new LinkedHashSet<String>();
+        for (String word : words) {
+            names.addAll(NodePattern.parse(word).names(maxNames));
+        }
+        return List.copyOf(names);
     }
 
     private Stream<String> plain() {
