@@ -153,7 +153,7 @@ public final class SwarmSide {
                         .replaceAll("[0-9a-f]{64}", "<hex>")
                         .replaceAll("[A-Za-z0-9+/]{36,}=*", "<base64>")
                         .replaceAll("2\\d{3}-\\d\\d-\\d\\dT[\\d:.]+(Z|\\+00:00)", "<time>")
-                        .replaceAll("\\b10(\\.\\d+){3}\\b", "<address>")
+                        .replaceAll("\\b(10\\.\\d+|172\\.1[78])(\\.\\d+){2}\\b", "<address>")
                         .replaceAll("([0-9a-f]{2}:){5}[0-9a-f]{2}", "<mac>");
         return ID.matcher(plain)
                 .replaceAll(id -> Matcher.quoteReplacement(names.getOrDefault(id.group(), "<id>")));
