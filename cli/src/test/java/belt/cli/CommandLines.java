@@ -12,7 +12,7 @@ final class CommandLines {
         READS,
         /// It prints its plan. Without `--plan` the same words change files or the fakes.
         PLANS,
-        /// It prints its plan. To act it would need machines to log in to.
+        /// It prints its plan. To act it would need machines to log in to, or that run a job.
         PLANS_FOR_MACHINES,
         /// It is refused.
         REFUSES
@@ -142,7 +142,6 @@ final class CommandLines {
                     operator create ada --role read
                     operator revoke bob
                     volume rm spare
-                    volume backup data
                     create 512mb --bare web9
                     create s-1vcpu-1gb web9 --bare --context ocean
                     resume --bare
@@ -218,6 +217,7 @@ final class CommandLines {
                     node replace node2 node3
                     volume move data node2
                     volume restore data
+                    volume backup data
                     node upgrade node2
                     upgrade
                     repair node1

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
+import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
 import belt.daemon.testkit.TestCluster;
@@ -138,7 +139,7 @@ class DeploymentsTest {
         assertThat(run.out).contains("-02-29 04:00 Asia/Tokyo");
         assertThat(nodes.tasks().all()).isEmpty();
         run.belt(0, "service", "update", "--force", "shop_report");
-        nodes.awaitRunning("shop_report", 1);
+        Await.until("the job runs", () -> nodes.tasks().all().size(), count -> count == 1);
         run.belt(2, "service", "create", "--label", "belt.schedule=@daily", "hello");
         assertThat(run.err).contains("only a job can have the label belt.schedule");
     }
@@ -154,14 +155,14 @@ class DeploymentsTest {
         assertThat(nodes.tasks().all()).hasSize(1);
         String node = nodes.tasks().all().getFirst().node();
         run.belt(0, "volume", "ls");
-        assertThat(run.out).containsPattern("shop_data +" + node + " +in use +shop_db");
+        assertThat(run.out).contains("shop_data\t" + node + "\tin use\tshop_db");
 
         run.belt(10, "node", "drain", node);
         assertThat(run.err)
                 .contains(
                         "its volumes are claimed there", "belt node drain --move-volumes " + node);
         run.belt(0, "stack", "rm", "-y", "shop");
-        run.belt(0, "rm", "--plan", node);
-        assertThat(run.out).contains("~ volume shop_data  stays behind on " + node);
+        run.belt(0, "volume", "ls");
+        assertThat(run.out).contains("shop_data\t" + node + "\tunused");
     }
 }

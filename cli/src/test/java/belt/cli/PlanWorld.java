@@ -144,6 +144,7 @@ final class PlanWorld implements AutoCloseable {
 
     private void serve() throws IOException {
         api = CannedApi.start(tls);
+        api.backUpData();
         run = new BeltRun(folder);
         run.env.putAll(env);
         run.env.put("BELT_API_PORT", Integer.toString(api.port()));

@@ -208,6 +208,19 @@ public final class CannedApi implements AutoCloseable {
         }
     }
 
+    /// Adds the job that backs up the volume `data`. Its last run has completed.
+    public void backUpData() {
+        String job =
+                """
+                {"ID":"s7","Version":{"Index":9},"Spec":{"Name":"data-backup","Labels":{"belt.backup-of":"data","belt.claims":"data"},
+                "TaskTemplate":{"ContainerSpec":{}},"Mode":{"ReplicatedJob":{"TotalCompletions":1}}},"Endpoint":{},"JobStatus":{"JobIteration":{"Index":1}}}\
+                """;
+        answers.put("/services", "[" + WEB + "," + GRAFANA + "," + job + "]");
+        answers.put("/services/s7", job);
+        answers.put("/services/data-backup", job);
+        answers.put("/belt/v1/services/s7/placement", "[]");
+    }
+
     /// Gives a node one more label.
     public void label(String node, String key, String value) {
         String own = "\"Labels\":{\"on\":\"" + node + "\"";

@@ -193,7 +193,8 @@ class ComposeReaderTest {
                         """)
                                 .notices())
                 .containsExactly(
-                        "a stack does without build, container_name, depends_on, networks.default.ipv4_address");
+                        "a stack does without build, container_name, networks.default.ipv4_address",
+                        "a does not wait for b, which is not among the services");
     }
 
     @Test

@@ -116,10 +116,7 @@ public final class Scheduler implements ControlLoop {
             switch (change) {
                 case Change.OfTask(var before, var after) -> taskChanged(state, before, after, now);
                 case Change.OfNode(var before, var after) -> nodeChanged(state, before, after);
-                case Change.OfClaim _ ->
-                        state.unassignedTasks
-                                .groups()
-                                .forEach(group -> group.ready |= group.need.claiming != null);
+                case Change.OfClaim _ -> wakeClaiming(state);
                 case Change.OfService _,
                         Change.OfCluster _,
                         Change.OfFile _,
@@ -140,8 +137,13 @@ public final class Scheduler implements ControlLoop {
             if (index >= 0) {
                 state.sets.removed(index);
                 state.needs.nodeRemoved(index);
+                wakeClaiming(state);
             }
         }
+    }
+
+    private static void wakeClaiming(State state) {
+        state.unassignedTasks.groups().forEach(group -> group.ready |= group.need.claiming != null);
     }
 
     private static void taskChanged(
