@@ -146,6 +146,12 @@ public record MeshRules(NetworkTable table, Host host, NetworkDelivery ingress) 
         return List.of(
                 in + family + " saddr { " + unroutable + " } " + asNode,
                 in + "ct mark & %1$s == %1$s ".formatted(Marks.TO_INGRESS_HIDDEN) + asNode,
+                // the engine gives out the same addresses on every node, and a task could not tell
+                // such clients apart
+                in
+                        + "iifname { docker0, docker_gwbridge } "
+                        + asNode
+                        + (own ? " fully-random" : ""),
                 in + "accept",
                 // tasks that are not on the ingress network have to reply to this node
                 "oifname != lo ct status dnat " + Marks.leads(Marks.TO_NODE) + " masquerade",

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /// Begins many TCP connections to some targets, evenly over a time, and counts the answers. Nothing is sent twice, so the
@@ -50,9 +51,7 @@ record Handshakes(String from, List<Target> targets) {
         Duration pause =
                 (window.compareTo(WAY_BACK) > 0 ? window.minus(WAY_BACK) : window)
                         .dividedBy(rounds);
-        // rises with the clock, as TCP's does: tracking discards the answer to a number below one
-        // that it remembers
-        int first = (int) (System.nanoTime() / 4_000);
+        int first = RandomGenerator.getDefault().nextInt();
         var sources = new ArrayList<Optional<InetAddress>>();
         for (Target target : targets) {
             sources.add(findSource(target.address()));

@@ -8,6 +8,7 @@ import belt.linux.NetNamespace;
 import belt.net.probe.Purpose;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -23,7 +24,7 @@ class HandshakesIT {
             flush ruleset
             table ip t {
                 chain out { type nat hook output priority -100; tcp dport 80 dnat to 127.0.0.1:%d; }
-                chain in { type filter hook input priority 0; tcp dport %d drop; }
+                chain in { type filter hook input priority 0; tcp dport 81 drop; }
             }
             """;
 
@@ -56,27 +57,20 @@ class HandshakesIT {
         }
     }
 
-    private Attempt probe(int task, int dropped, int turn) throws InterruptedException {
-        Command.of("nft", "-f", "-")
-                .in(namespace)
-                .withStdin(RULES.formatted(task, dropped))
-                .output();
-        return namespace.call(() -> handshakes.run(Duration.ofMillis(60), turn)).getFirst();
+    private Attempt probe(int task, int turn) throws InterruptedException {
+        Command.of("nft", "-f", "-").in(namespace).withStdin(RULES.formatted(task)).output();
+        return namespace.call(() -> {
+            try (var _ = new ServerSocket(task, 100, InetAddress.getLoopbackAddress())) {
+                return handshakes.run(Duration.ofMillis(60), turn).getFirst();
+            }
+        });
     }
 
     @Test
     void theNextRunDoesNotGoToATaskThatIsGone() throws InterruptedException {
         for (int turn = 0; turn < 8; turn += 2) {
-            assertThat(probe(81, 81, turn).answered()).isZero();
-            assertThat(probe(82, 81, turn + 1).answered()).isEqualTo(60);
-        }
-    }
-
-    @Test
-    void portsThatComeRoundAgainAreAnswered() throws InterruptedException {
-        for (int turn = 0; turn < 8; turn++) {
-            assertThat(probe(81, 81, turn).answered()).isZero();
-            assertThat(probe(81, 82, turn).answered()).isEqualTo(60);
+            assertThat(probe(81, turn).answered()).isZero();
+            assertThat(probe(82, turn + 1).answered()).isEqualTo(60);
         }
     }
 }

@@ -101,6 +101,32 @@ class MeshRoutingIT {
     }
 
     @Test
+    void containersWithOneAddressOnTwoNodesAreToldApart() throws Exception {
+        for (int number = 1; number <= 2; number++) {
+            String host = cluster.nodes.get(number - 1);
+            String container = cluster.lab.add("plain" + number);
+            Lab.batch(
+                    host,
+                    "link add name docker0 type veth peer name eth0 netns " + container,
+                    "addr add 172.17.0.1/16 dev docker0",
+                    "link set dev docker0 up");
+            Lab.batch(
+                    container,
+                    "addr add 172.17.0.2/16 dev eth0",
+                    "link set dev eth0 up",
+                    "route add default via 172.17.0.1");
+            try {
+                assertThat(answers(container, "10.9.0." + number, 8080))
+                        .map(answer -> answer.split(" ")[1])
+                        .hasSize(4)
+                        .containsOnly("10.9.0." + number);
+            } finally {
+                Lab.batch(host, "link del docker0");
+            }
+        }
+    }
+
+    @Test
     void nodesMayHaveTheAddressesOfTheGatewayAndOfATask() throws Exception {
         var table =
                 Tables.full(
