@@ -9,13 +9,14 @@ import org.junit.jupiter.api.Test;
 
 class ReasonsTest {
     private static final Obstacle MEMORY =
-            new Obstacle("512 MiB of memory short", "", "reserve at most 512 MiB of memory");
+            new Obstacle("512 MiB of memory short", "", "reserve at most 512 MiB of memory", "");
     private static final Obstacle REGION =
             new Obstacle(
                     "constraint node.labels.region==nyc3 is not met",
                     "",
-                    "drop node.labels.region==nyc3");
-    private static final Obstacle DOWN = new Obstacle("down", "", "");
+                    "drop node.labels.region==nyc3",
+                    "");
+    private static final Obstacle DOWN = new Obstacle("down", "", "", "");
 
     private static NodeVerdict node(String name, Obstacle... obstacles) {
         return new NodeVerdict(name, List.of(obstacles));

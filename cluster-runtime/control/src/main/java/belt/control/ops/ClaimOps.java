@@ -71,7 +71,8 @@ public final class ClaimOps {
                                 .thenComparingLong(Task::number))
                 .forEach(task -> {
                     for (String volume : service.spec().claims(task.slot())) {
-                        if (task.nodeId() instanceof NodeId node
+                        NodeId node = task.nodeId();
+                        if (node != null
                                 && view.node(node).isPresent()
                                 && view.claim(volume).isEmpty()
                                 && mounts(view, task, volume)) {

@@ -227,8 +227,8 @@ public final class Scheduler implements ControlLoop {
                 group.explainAt = now.plus(BETWEEN_REASONS);
                 group.unassigned.values().forEach(task -> reason(task, full, now, reasons));
                 state.reasonLog.add(group.need, full, full, now);
-            } else if (group.need.claiming instanceof ServiceSpec spec) {
-                placeWithVolumes(state, group, spec, now, reasons);
+            } else if (group.need.claiming != null) {
+                placeWithVolumes(state, group, group.need.claiming, now, reasons);
                 continue;
             } else if (group.ready) {
                 group.ready = false;
