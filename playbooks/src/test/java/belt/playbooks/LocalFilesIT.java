@@ -44,6 +44,47 @@ class LocalFilesIT {
     }
 
     @Test
+    void escapesCountInArgumentsOfOneLine() throws Exception {
+        play(
+                """
+                - copy: dest=a content="1\\n2\\t\\x41 \\. \\\\n \\"q\\"\\n"
+                - copy: dest=b content=it's'x
+                """);
+        assertThat(folder.resolve("a")).hasContent("1\n2\tA \\. \\n \"q\"\n");
+        assertThat(folder.resolve("b")).hasContent("it's'x");
+    }
+
+    @Test
+    void editsMakeMissingFoldersAndModesCopyFromOthers() throws Exception {
+        assertThat(
+                        play(
+                                """
+                                - lineinfile: {path: a/b/f, line: x, create: yes, mode: "0640"}
+                                - blockinfile: {path: c/f, block: x, create: yes}
+                                - ini_file: {path: d/f, section: s, option: k, value: v}
+                                - file: {path: a/b/f, mode: "g=u,o=g"}
+                                """))
+                .hasSize(4)
+                .allMatch(line -> line.endsWith("CHANGED"));
+        sh("[ $(stat -c %a a/b/f) = 664 ] && [ -f c/f ] && [ -f d/f ]");
+    }
+
+    @Test
+    void resultsNameTheBackupTheTimesAndTheAccess() throws Exception {
+        sh("echo old | tee a >b");
+        assertThat(
+                        play("""
+                        - {copy: {dest: a, content: new, backup: yes}, register: c}
+                        - {lineinfile: {path: b, line: new, backup: yes}, register: l}
+                        - {command: "cat {{ c.backup_file }} {{ l.backup }}", register: r}
+                        - {stat: {path: a}, register: s}
+                        - debug: {msg: "{{ r.stdout_lines | join }} {{ r.delta[:3] }} {{ r.start <= r.end }} {{ s.stat.readable }} {{ s.stat.executable }} {{ ansible_run_tags[0] }}"}
+                        """)
+                                .getLast())
+                .isEqualTo("debug: OK oldold 0:0 True True False all");
+    }
+
+    @Test
     void aSlashAtTheEndMakesTheFolder() throws Exception {
         sh("echo a >a");
         assertThat(

@@ -157,12 +157,12 @@ class ModulesTest {
     }
 
     @Test
-    void templateFillsInAndLosesItsSuffix() throws Exception {
+    void templateFillsInAndKeepsItsNameInAFolder() throws Exception {
         Files.writeString(
                 folder.resolve("site.conf.j2"),
                 "{% for port in [80, 81] %}\nlisten {{ port }}\n{% endfor %}\non {{ ansible_hostname }}\n");
         once("template: {src: site.conf.j2, dest: /etc/}");
-        assertThat(node.files.get("/etc/site.conf"))
+        assertThat(node.files.get("/etc/site.conf.j2"))
                 .extracting("text")
                 .isEqualTo("listen 80\nlisten 81\non web1-host\n");
         Files.writeString(folder.resolve("bad.j2"), "ok\n{{ nothere }}\n");

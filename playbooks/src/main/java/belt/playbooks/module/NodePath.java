@@ -168,6 +168,12 @@ public record NodePath(String path, String kind, int mode, String owner, String 
                                     detail)
                             .made(args, folderMode(args)));
         }
+        if (folderMissing
+                && args.find("dest").isEmpty()
+                && args.task().module().arguments().containsKey("create")) {
+            String above = path.substring(0, path.lastIndexOf('/'));
+            steps.add(new Step.Exec("make the folder " + above, "mkdir -p " + quote(above), SHORT));
+        }
         Optional<String> validate = args.find("validate");
         if (validate.isPresent()) {
             validated(args, validate.get(), write, steps);

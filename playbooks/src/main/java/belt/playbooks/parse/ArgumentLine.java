@@ -1,7 +1,6 @@
 package belt.playbooks.parse;
 
 import belt.core.BeltException;
-import belt.core.ShellWords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +20,10 @@ final class ArgumentLine {
             Pattern.compile(
                     "(?<!\\S)(creates|removes|chdir|executable|warn|stdin|stdin_add_newline|strip_empty_ends)"
                             + "=(\"[^\"]*\"|'[^']*'|\\S+)");
+
+    private static final Pattern ESCAPE =
+            Pattern.compile(
+                    "\\\\([\\\\'\"abfnrtv]|x\\p{XDigit}{2}|u\\p{XDigit}{4}|U00(?:0\\p{XDigit}|10)\\p{XDigit}{4})");
 
     /// The first of the characters that stand for templates: of those that Unicode leaves to programs.
     private static final char FIRST = '\uE000';
@@ -47,9 +50,53 @@ final class ArgumentLine {
         return whole;
     }
 
+    /// The words with their quotes; {@link #value} takes those away.
+    ///
     /// @param notClosed the failure if a quote is not closed
     List<String> words(Supplier<BeltException> notClosed) {
-        return ShellWords.splitAsPython(masked, notClosed).stream().map(this::unmasked).toList();
+        var words = new ArrayList<String>();
+        char quote = 0;
+        int from = 0;
+        for (int i = 0; i < masked.length(); i++) {
+            char c = masked.charAt(i);
+            if (quote == 0 && (c == ' ' || c == '\n')) {
+                words.add(masked.substring(from, i));
+                from = i + 1;
+            } else if ((c == '"' || c == '\'') && (i == 0 || masked.charAt(i - 1) != '\\')) {
+                quote = quote == 0 ? c : quote == c ? 0 : quote;
+            }
+        }
+        if (quote != 0) {
+            throw notClosed.get();
+        }
+        words.add(masked.substring(from));
+        return words.stream()
+                .filter(word -> !word.isBlank() && !word.equals("\\"))
+                .map(this::unmasked)
+                .toList();
+    }
+
+    /// What stands after a `=`, as Ansible reads it: Python's escapes count, in templates too, and quotes around all of it go.
+    static String value(String written) {
+        String text =
+                ESCAPE.matcher(written)
+                        .replaceAll(escape -> Matcher.quoteReplacement(decoded(escape.group(1))))
+                        .strip();
+        int last = text.length() - 1;
+        boolean quoted =
+                last > 0
+                        && "'\"".indexOf(text.charAt(0)) >= 0
+                        && text.charAt(last) == text.charAt(0)
+                        && text.charAt(last - 1) != '\\';
+        return quoted ? text.substring(1, last) : text;
+    }
+
+    private static String decoded(String escape) {
+        if (escape.length() > 1) {
+            return Character.toString(Integer.parseInt(escape.substring(1), 16));
+        }
+        int letter = "abfnrtv".indexOf(escape);
+        return letter < 0 ? escape : "\007\b\f\n\r\t\013".substring(letter, letter + 1);
     }
 
     /// @param text what remains to be run
@@ -64,9 +111,7 @@ final class ArgumentLine {
             if (!inQuotes(option.start())) {
                 rest.append(masked, from, option.start());
                 from = option.end();
-                options.put(
-                        option.group(1),
-                        unmasked(option.group(2).replaceFirst("^(['\"])(.*)\\1$", "$2")));
+                options.put(option.group(1), value(unmasked(option.group(2))));
             }
         }
         rest.append(masked.substring(from));

@@ -103,7 +103,7 @@ final class ModuleArguments {
                                 PlaybookProblem.FORM,
                                 module.word() + ": '" + word + "' is no argument key=value");
             }
-            pairs.put(word.substring(0, at), word.substring(at + 1));
+            pairs.put(word.substring(0, at).strip(), ArgumentLine.value(word.substring(at + 1)));
         }
         return mapping(given, pairs);
     }

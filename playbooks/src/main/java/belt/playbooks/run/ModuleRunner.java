@@ -55,6 +55,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,9 +85,10 @@ record ModuleRunner(
 
     TaskResult run(Arguments given, Scope scope) throws InterruptedException {
         Arguments args = new AccountPaths(node, actor).fit(given);
+        Instant begun = Instant.now();
         TaskResult done = result(args, scope);
         return args.task().control().register().isPresent()
-                ? new RegisteredFields(args, probe()).addTo(done)
+                ? new RegisteredFields(args, probe(), begun).addTo(done)
                 : done;
     }
 

@@ -296,6 +296,14 @@ public final class PlayRunner implements AutoCloseable {
         magic.put("playbook_dir", play.folder().toString());
         magic.put("ansible_check_mode", options.check());
         magic.put("ansible_diff_mode", options.diff());
+        magic.put(
+                "ansible_run_tags",
+                options.tags().isEmpty()
+                        ? List.of("all")
+                        : options.tags().stream().sorted().toList());
+        magic.put("ansible_skip_tags", options.skipTags().stream().sorted().toList());
+        magic.put("ansible_verbosity", 0L);
+        magic.put("ansible_forks", (long) options.parallel());
         magic.put("ansible_version", VERSION);
         magic.put(
                 "ansible_managed",

@@ -9,14 +9,25 @@ import belt.playbooks.task.Arguments;
 import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.TaskEvent;
 import belt.playbooks.task.TaskResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /// The fields that Ansible's results have beside `changed` and `failed`. Most take a look at the node, so they are read
 /// only for a task with `register`.
-record RegisteredFields(Arguments args, NodeProbe probe) {
+///
+/// @param begun when the module began, by the operator's clock
+record RegisteredFields(Arguments args, NodeProbe probe, Instant begun) {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSSSSS", Locale.ROOT)
+                    .withZone(ZoneOffset.UTC);
+
     TaskResult addTo(TaskResult done) throws InterruptedException {
         boolean sound =
                 done.outcome() == TaskEvent.Outcome.OK
@@ -40,9 +51,34 @@ record RegisteredFields(Arguments args, NodeProbe probe) {
                 case SERVICE, SYSTEMD -> unit(fields);
                 default -> {}
             }
+            backup(done, fields);
         }
         fields.forEach(done.values()::putIfAbsent);
         return done;
+    }
+
+    /// The copy that `backup: yes` has just made: the last by its name, which ends with the time.
+    private void backup(TaskResult done, Map<String, Object> fields) throws InterruptedException {
+        ModuleKind module = args.task().module();
+        String name = "";
+        if (done.outcome() == TaskEvent.Outcome.CHANGED
+                && module.arguments().containsKey("backup")
+                && args.flag("backup").orElse(false)) {
+            String path =
+                    fields.get("dest") instanceof String dest
+                            ? dest
+                            : args.find("path").isPresent() ? args.path("path") : "";
+            name =
+                    probe.look(
+                            "for b in "
+                                    + quote(path)
+                                    + ".*@*~; do :; done; [ ! -e \"$b\" ] || printf %s \"$b\"");
+        }
+        if (module == ModuleKind.LINEINFILE) {
+            fields.put("backup", name);
+        } else if (!name.isEmpty()) {
+            fields.put("backup_file", name);
+        }
     }
 
     private void command(TaskResult done, Map<String, Object> fields) {
@@ -52,6 +88,19 @@ record RegisteredFields(Arguments args, NodeProbe probe) {
                         ? args.require("cmd")
                         : CommandModules.words(args));
         fields.put("msg", done.outcome() == TaskEvent.Outcome.FAILED ? "non-zero return code" : "");
+        Instant ended = Instant.now();
+        Duration took = Duration.between(begun, ended).abs();
+        fields.put("start", TIME.format(begun));
+        fields.put("end", TIME.format(ended));
+        fields.put(
+                "delta",
+                String.format(
+                        Locale.ROOT,
+                        "%d:%02d:%02d.%06d",
+                        took.toHours(),
+                        took.toMinutesPart(),
+                        took.toSecondsPart(),
+                        took.toNanosPart() / 1000));
         if (done.outcome() == TaskEvent.Outcome.OK) { // because of creates or removes
             String why =
                     args.find("creates")
@@ -85,11 +134,7 @@ record RegisteredFields(Arguments args, NodeProbe probe) {
         if (!inside) {
             return dest;
         }
-        String name = src.get().replaceFirst(".*/", "");
-        return dest.replaceFirst("/*$", "/")
-                + (args.task().module() == ModuleKind.TEMPLATE
-                        ? name.replaceFirst("\\.j2$", "")
-                        : name);
+        return dest.replaceFirst("/*$", "/") + src.get().replaceFirst(".*/", "");
     }
 
     private void file(String path, String key, Map<String, Object> fields)

@@ -15,9 +15,8 @@ import java.util.regex.Pattern;
 /// @param changes in order
 public record FileMode(int octal, List<Change> changes) {
     private static final Pattern OCTAL = Pattern.compile("0?[0-7]{3,4}");
-    private static final Pattern CHANGE =
-            Pattern.compile("([ugoa]*)((?:[-+=][rwxXst]*|[-+=][ugo])+)");
-    private static final Pattern OPERATION = Pattern.compile("([-+=])([rwxXst]*|[ugo])");
+    private static final Pattern CHANGE = Pattern.compile("([ugoa]*)((?:[-+=][rwxXstugo]*)+)");
+    private static final Pattern OPERATION = Pattern.compile("([-+=])([rwxXstugo]*)");
     public static final int NEW_FILE = 0666; // both before the umask
     public static final int NEW_FOLDER = 0777;
     private static final int ALL = 07777;
@@ -26,7 +25,7 @@ public record FileMode(int octal, List<Change> changes) {
 
     /// @param who of `ugo`
     /// @param operator `+`, `-` or `=`
-    /// @param what letters of `rwxXst`, or one of `ugo` to copy from
+    /// @param what letters of `rwxXst`, and of `ugo` to copy from
     private record Change(String who, boolean masked, char operator, String what) {}
 
     /// Empty if the text is no mode.

@@ -116,8 +116,7 @@ public record FileModules(SearchPath searched) {
         } catch (IOException e) {
             throw args.wrong("src", "cannot be read: " + FileFailure.reason(e));
         }
-        Path named = Path.of(file.toString().replaceFirst("\\.j2$", ""));
-        return destination(args, probe, named).write(args, probe, text);
+        return destination(args, probe, file).write(args, probe, text);
     }
 
     public ModulePlan file(Arguments args, NodeProbe probe) throws InterruptedException {
@@ -308,19 +307,20 @@ public record FileModules(SearchPath searched) {
                         : "echo";
         String script =
                 """
-                p=%s
-                [ -e "$p" ] || [ -L "$p" ] || exit 0
-                stat %s-c '%%a %%s %%u %%g %%U %%G %%X %%Y %%Z %%i %%h %%F' "$p"
-                %s
-                readlink "$p" || echo
-                readlink -f "$p"
+                    p=%s
+                    [ -e "$p" ] || [ -L "$p" ] || exit 0
+                    stat %s-c '%%a %%s %%u %%g %%U %%G %%X %%Y %%Z %%i %%h %%F' "$p"
+                    %s
+                    readlink "$p" || echo
+                    readlink -f "$p" || echo
+                for t in r w x; do [ -$t "$p" ] && printf $t || printf -; done
                 """
                         .formatted(quote(path), follow ? "-L " : "", sum);
         List<String> lines = probe.look(script).lines().toList();
         return new ModulePlan.Values(
                 Map.of(
                         "stat",
-                        lines.size() < 4
+                        lines.size() < 5
                                 ? Map.of("exists", false)
                                 : new FileStat(path, lines).values()),
                 List.of());

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /// What `stat` on a node printed.
 ///
-/// @param lines the fields, then if they were asked for the checksum, the link's target, the resolved path
+/// @param lines the fields, then if they were asked for the checksum, the link's target, the resolved path, and what
+/// the account may do with it: `rw-`
 record FileStat(String path, List<String> lines) {
     Map<String, @Nullable Object> values() {
         String[] fields = lines.getFirst().split(" ", 12);
@@ -46,6 +47,9 @@ record FileStat(String path, List<String> lines) {
         if (lines.size() == 1) {
             return values;
         }
+        values.put("readable", lines.get(4).contains("r"));
+        values.put("writeable", lines.get(4).contains("w"));
+        values.put("executable", lines.get(4).contains("x"));
         if (!lines.get(1).isEmpty()) {
             values.put("checksum", lines.get(1));
         }
