@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,6 +82,41 @@ class DeploymentsTest {
                 .containsExactly("shop_db", "shop_migrate", "shop_migrate", "shop_web");
         deploy(0, file);
         assertThat(run.out).contains("nothing to do");
+    }
+
+    @Test
+    void aServiceThatMayEndAndAGlobalOneWithoutNodesAreAsTheFileSays() throws IOException {
+        nodes.tasks().exit(FakeTask.ofService("shop_once"), 0);
+        deploy(
+                0,
+                """
+                services:
+                  once: {image: hello, deploy: {update_config: {monitor: 1ms}, restart_policy: {condition: on-failure}}}
+                  gpu: {image: hello, deploy: {update_config: {monitor: 1ms}, mode: global, placement: {constraints: [node.labels.gpu==yes]}}}
+                """);
+        assertThat(run.err).contains("0 of 0 tasks running");
+        Await.until(
+                "it has ended",
+                () -> nodes.api().tasks(Map.of()).getFirst().state().word(),
+                "complete"::equals);
+        run.belt(0, "service", "update", "--label-add", "a=b", "shop_once");
+        assertThat(run.err).contains("0 of 1 tasks running, 1 completed");
+    }
+
+    @Test
+    void filesThatComposeWouldChooseAreNamedAndThePrintedFileMeansTheSame() throws IOException {
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                "services: {a: {image: x, command: [echo, $$HOME]}}");
+        Files.writeString(folder.resolve("compose.override.yml"), "");
+        run.belt(0, "stack", "config");
+        assertThat(run.err).contains("compose.override.yml is not read");
+        String printed = run.out;
+        Files.writeString(folder.resolve("compose.yaml"), printed);
+        Files.writeString(folder.resolve(".env"), "COMPOSE_FILE=a.yaml:b.yaml");
+        run.belt(0, "stack", "config");
+        assertThat(run.out).isEqualTo(printed).contains("$$HOME");
+        assertThat(run.err).contains("COMPOSE_FILE is not followed");
     }
 
     @Test

@@ -35,9 +35,10 @@ public final class Convergence {
     ///
     /// @param error why a task does not run; empty if no task reports an error
     /// @param since when the youngest running task began to run
-    private record Count(long running, long wanted, String error, Instant since) {
+    /// @param ended how many have ended with 0 and are not to be restarted
+    private record Count(long running, long ended, long wanted, String error, Instant since) {
         boolean complete() {
-            return wanted >= 0 && running == wanted;
+            return wanted >= 0 && running + ended == wanted;
         }
 
         String text() {
@@ -45,6 +46,7 @@ public final class Convergence {
                     + " of "
                     + Math.max(0, wanted)
                     + " tasks running"
+                    + (ended == 0 ? "" : ", " + ended + " completed")
                     + (error.isEmpty() ? "" : " (" + error + ")");
         }
     }
@@ -154,7 +156,7 @@ public final class Convergence {
         /// Whether its update was paused at every look, the first one too.
         private boolean pausedBefore = true;
 
-        private Count last = new Count(0, -1, "", Instant.MAX);
+        private Count last = new Count(0, 0, -1, "", Instant.MAX);
 
         /// @param begun tasks that had run for the monitor time by then are stable
         Wait(String service, Instant begun) {
@@ -201,7 +203,7 @@ public final class Convergence {
 
         private boolean isDone(
                 ClusterClient client, ServiceSummary now, JobRun run, Progress progress) {
-            last = new Count(run.completed(), run.wanted(), run.error(), Instant.MAX);
+            last = new Count(run.completed(), 0, run.wanted(), run.error(), Instant.MAX);
             if (run.complete()) {
                 progress.done(name, run.text());
                 return true;
@@ -320,7 +322,18 @@ public final class Convergence {
                         .map(task -> task.state().since())
                         .max(Comparator.naturalOrder())
                         .orElse(Instant.EPOCH);
-        return new Count(running.size(), wanted(service, bySlot), error, since);
+        boolean mayEnd =
+                Set.of("none", "on-failure")
+                        .contains(service.spec().text(ServiceField.RESTART.path("Condition")));
+        long ended =
+                bySlot.values().stream()
+                        .filter(task ->
+                                mayEnd
+                                        && task.state().word().equals("complete")
+                                        && !task.desired().equals("remove"))
+                        .count();
+        return new Count(
+                running.size(), ended, wanted(client, service, bySlot, ended), error, since);
     }
 
     /// The task of a slot that is meant to run; the newer one if both or neither are.
@@ -333,13 +346,29 @@ public final class Convergence {
         return a.createdAt().isAfter(b.createdAt()) ? a : b;
     }
 
-    private static long wanted(ServiceSummary service, Map<String, TaskSummary> bySlot) {
+    private static long wanted(
+            ClusterClient client,
+            ServiceSummary service,
+            Map<String, TaskSummary> bySlot,
+            long ended) {
         if (!service.mode().equals("global")) {
             return service.desired();
         }
-        // no task yet: the managers have not evaluated the nodes
-        return bySlot.isEmpty()
-                ? -1
-                : bySlot.values().stream().filter(task -> !OVER.contains(task.desired())).count();
+        if (bySlot.isEmpty()) {
+            // either no node is meant, or the managers have not evaluated the nodes yet
+            boolean none =
+                    client.nodes().stream()
+                                    .noneMatch(
+                                            node -> node.state().equals("unknown") && !node.waits())
+                            && client.placement(service).stream()
+                                    .noneMatch(node -> node.obstacles().isEmpty());
+            return none ? 0 : -1;
+        }
+        return ended
+                + bySlot.values().stream()
+                        .filter(task ->
+                                !OVER.contains(task.desired())
+                                        && !task.state().word().equals("complete"))
+                        .count();
     }
 }

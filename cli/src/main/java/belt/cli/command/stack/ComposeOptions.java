@@ -6,6 +6,7 @@ import belt.core.BeltException;
 import belt.operations.compose.ComposeReader;
 import belt.operations.file.Compose;
 import belt.operations.file.FileProblem;
+import belt.operations.file.OperatorFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,6 +34,32 @@ final class ComposeOptions {
         return compose;
     }
 
+    /// Says which files `docker compose` would choose by itself. They stay unread, since they mostly hold the settings of a developer's machine.
+    private static void nameUnread(Call call) {
+        Path folder = call.io().directory();
+        Path dotEnv = folder.resolve(".env");
+        if (call.io().environment().env().containsKey("COMPOSE_FILE")
+                || (Files.isRegularFile(dotEnv)
+                        && OperatorFile.text(dotEnv)
+                                .lines()
+                                .anyMatch(line ->
+                                        line.matches("\\s*(export\\s+)?COMPOSE_FILE\\s*[=:].*")))) {
+            call.out()
+                    .warn(
+                            "COMPOSE_FILE is not followed, unlike by docker compose: name its files with -c");
+            return;
+        }
+        DEFAULT_FILES.stream()
+                .map(name -> name.replace(".y", ".override.y"))
+                .filter(name -> Files.isRegularFile(folder.resolve(name)))
+                .findFirst()
+                .ifPresent(name ->
+                        call.out()
+                                .warn(
+                                        name
+                                                + " is not read, unlike by docker compose: name both files with -c"));
+    }
+
     private List<String> names(Call call) {
         List<String> given = call.get(files);
         if (!given.isEmpty()) {
@@ -41,6 +68,7 @@ final class ComposeOptions {
                     .toList();
         }
         Path folder = call.io().directory();
+        nameUnread(call);
         return DEFAULT_FILES.stream()
                 .filter(name -> Files.isRegularFile(folder.resolve(name)))
                 .findFirst()

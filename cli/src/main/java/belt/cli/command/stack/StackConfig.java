@@ -4,6 +4,10 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// `belt stack config`.
 final class StackConfig implements Command {
@@ -25,7 +29,23 @@ final class StackConfig implements Command {
     @Override
     public int run(Call call) {
         var content = compose.read(call).content().members();
-        call.out().document(content, "yaml");
+        call.out().document(call.out().structured() ? content : escaped(content), "yaml");
         return Exit.DONE;
+    }
+
+    /// With `$$` for each dollar sign, so that the output is a compose file of the same meaning.
+    private static Map<String, @Nullable Object> escaped(Map<?, ?> mapping) {
+        var all = new LinkedHashMap<String, @Nullable Object>();
+        mapping.forEach((key, value) -> all.put(String.valueOf(key), escapedValue(value)));
+        return all;
+    }
+
+    private static @Nullable Object escapedValue(@Nullable Object value) {
+        return switch (value) {
+            case String text -> text.replace("$", "$$");
+            case Map<?, ?> mapping -> escaped(mapping);
+            case List<?> list -> list.stream().map(StackConfig::escapedValue).toList();
+            case null, default -> value;
+        };
     }
 }
