@@ -78,10 +78,10 @@ class LocalFilesIT {
                         - {lineinfile: {path: b, line: new, backup: yes}, register: l}
                         - {command: "cat {{ c.backup_file }} {{ l.backup }}", register: r}
                         - {stat: {path: a}, register: s}
-                        - debug: {msg: "{{ r.stdout_lines | join }} {{ r.delta[:3] }} {{ r.start <= r.end }} {{ s.stat.readable }} {{ s.stat.executable }} {{ ansible_run_tags[0] }}"}
+                        - debug: {msg: "{{ r.stdout_lines | join }} {{ r.delta[:3] }} {{ r.start <= r.end }} {{ s.stat.readable }} {{ s.stat.executable }} {{ ansible_run_tags[0] }} {{ r.skipped is defined }}"}
                         """)
                                 .getLast())
-                .isEqualTo("debug: OK oldold 0:0 True True False all");
+                .isEqualTo("debug: OK oldold 0:0 True True False all False");
     }
 
     @Test

@@ -21,7 +21,9 @@ public record TaskResult(
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         values.put("changed", outcome == Outcome.CHANGED);
         values.put("failed", outcome == Outcome.FAILED);
-        values.put("skipped", outcome == Outcome.SKIPPED);
+        if (outcome == Outcome.SKIPPED) { // playbooks ask whether it is defined
+            values.put("skipped", true);
+        }
         values.putAll(more);
         return new TaskResult(outcome, lines, values);
     }
@@ -55,6 +57,7 @@ public record TaskResult(
                         sum,
                         lines,
                         Map.of("results", results.stream().map(TaskResult::values).toList()));
+        whole.values().put("skipped", sum == Outcome.SKIPPED);
         whole.values().put("failed", results.stream().anyMatch(each -> each.is("failed")));
         whole.values()
                 .put(
