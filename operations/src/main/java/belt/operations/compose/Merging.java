@@ -150,7 +150,13 @@ record Merging(Tool tool, Project project) {
                     stack
                             ? sorted(byKey(joined(base, over), Merging::port), Merging::published)
                             : joined(base, over);
-            case "volumes" -> byKey(joined(base, over), each -> text(each, "target"));
+            case "volumes" ->
+                    byKey(
+                            joined(base, over),
+                            each ->
+                                    stack
+                                            ? text(each, "target")
+                                            : text(each, "target").replaceFirst("(?<=.)/+$", ""));
             case "secrets", "configs" ->
                     stack
                             ? byKey(joined(base, over), each -> text(each, "source"))
