@@ -20,9 +20,11 @@ public record TaskResult(
             Outcome outcome, List<String> lines, Map<String, @Nullable Object> more) {
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         values.put("changed", outcome == Outcome.CHANGED);
-        values.put("failed", outcome == Outcome.FAILED);
-        if (outcome == Outcome.SKIPPED) { // playbooks ask whether it is defined
+        // playbooks ask whether these are defined
+        if (outcome == Outcome.SKIPPED) {
             values.put("skipped", true);
+        } else {
+            values.put("failed", outcome == Outcome.FAILED);
         }
         values.putAll(more);
         return new TaskResult(outcome, lines, values);

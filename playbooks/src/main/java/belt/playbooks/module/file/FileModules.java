@@ -5,6 +5,7 @@ import static belt.core.ShellWords.quote;
 import belt.core.FileFailure;
 import belt.core.Sha256;
 import belt.core.TextFile;
+import belt.playbooks.PlaybookProblem;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
 import belt.playbooks.module.ModulePlan;
@@ -86,6 +87,14 @@ public record FileModules(SearchPath searched) {
     private static ModulePlan remoteCopy(Arguments args, NodeProbe probe, String src)
             throws InterruptedException {
         NodePath from = NodePath.follow(src, probe);
+        if (from.is("folder")) {
+            throw args.task()
+                    .place()
+                    .wrong(
+                            PlaybookProblem.NOT_SUPPORTED,
+                            "copy with remote_src of a folder is not supported by belt; belt play --ansible runs it: "
+                                    + src);
+        }
         if (!from.is("file")) {
             throw args.wrong("src", "is no file on the node: " + src);
         }
