@@ -295,6 +295,10 @@ final class ContainerController implements Controller, ContainerWatch.Watcher {
 
     @Override
     public void logs(LogQuery query, LogQuery.Sink sink) throws InterruptedException {
-        engine.logs(require(), query, sink);
+        // a task that was rejected before it had a container has written nothing
+        Optional<ContainerState> container = engine.find(work.name());
+        if (container.isPresent()) {
+            engine.logs(container.get(), query, sink);
+        }
     }
 }

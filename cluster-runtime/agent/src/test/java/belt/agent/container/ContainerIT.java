@@ -165,6 +165,7 @@ class ContainerIT {
         assertThat(node.await(task, TaskState.REJECTED).error())
                 .startsWith("No such image: localhost:1/nope:x: ")
                 .contains("dial tcp");
+        assertThat(log()).isEmpty();
     }
 
     @Test
