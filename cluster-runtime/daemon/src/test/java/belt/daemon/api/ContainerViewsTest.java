@@ -51,6 +51,8 @@ class ContainerViewsTest {
                     case "/containers/json" ->
                             "[" + plain + (target.contains("limit=1") ? "" : "," + TASK) + "]";
                     case "/containers/task/json" -> TASK;
+                    case "/events" ->
+                            "{\"Type\":\"network\",\"Action\":\"connect\",\"Actor\":{\"ID\":\"engine-shop\",\"Attributes\":{\"type\":\"belt\"}}}\n";
                     case "/networks" ->
                             "[{\"Id\":\"engine-shop\",\"Labels\":{\"belt.network\":\"cluster-shop\"}}]";
                     default -> "{}";
@@ -85,6 +87,18 @@ class ContainerViewsTest {
         assertThat(engine.heads())
                 .anyMatch(
                         head -> head.contains("/containers/json") && head.contains("engine-shop"));
+    }
+
+    @Test
+    void soHaveItsEvents() throws Exception {
+        assertThat(
+                        get(
+                                list("network", "cluster-shop")
+                                                .replace("/containers/json", "/events")
+                                        + "&until=1"))
+                .contains("\"ID\":\"cluster-shop\"", "\"type\":\"overlay\"");
+        assertThat(engine.heads())
+                .anyMatch(head -> head.contains("/events") && head.contains("engine-shop"));
     }
 
     @Test

@@ -92,8 +92,8 @@ public final class SwarmRoutes {
         new TasksApi(gate).addTo(router);
         new LogsApi(gate, logs).addTo(router);
         new InfoApi(local, engine, own).addTo(router);
-        new EventsApi(local, engine, events, clock).addTo(router);
         var finder = new NetworkFinder(gate, local, engine);
+        new EventsApi(local, engine, finder::clusterIds, events, clock).addTo(router);
         new NetworksApi(gate, local, engine, finder, attachments, passThrough).addTo(router);
         new ContainersApi(finder, attachments, networks, engine, passThrough).addTo(router);
         new ContainerViews(finder, engine, passThrough).addTo(router);

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,7 +61,7 @@ class NewEngineTest {
                         Set.of(),
                         new ClientRights(_ -> false, clock),
                         exchange -> exchange.empty(404));
-        new EventsApi(cluster, engine, new EventLog(cluster, clock), clock).addTo(router);
+        new EventsApi(cluster, engine, Map::of, new EventLog(cluster, clock), clock).addTo(router);
         new ImagesApi(engine, exchange -> exchange.empty(404)).addTo(router);
         Path socket = folder.resolve("s");
 

@@ -7,6 +7,7 @@ import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
+import belt.http.swarm.network.NetworkEvents;
 import belt.http.swarm.node.InfoApi;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.LogTime;
@@ -21,9 +22,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// `GET /events`: the cluster's, on every manager, merged with the engine's.
 public final class EventsApi {
@@ -31,10 +34,17 @@ public final class EventsApi {
 
     private final LocalNode local;
     private final Engine engine;
+    private final Supplier<Map<String, String>> clusterIds;
     private final EventLog log;
     private final InstantSource clock;
 
-    public EventsApi(LocalNode local, Engine engine, EventLog log, InstantSource clock) {
+    public EventsApi(
+            LocalNode local,
+            Engine engine,
+            Supplier<Map<String, String>> clusterIds,
+            EventLog log,
+            InstantSource clock) {
+        this.clusterIds = clusterIds;
         this.log = log;
         this.local = local;
         this.engine = engine;
@@ -84,9 +94,13 @@ public final class EventsApi {
 
     /// Sends the same request to the engine.
     private void copyEngine(Exchange exchange, Engine.Line out) {
-        String query = exchange.rawQuery().isEmpty() ? "" : "?" + exchange.rawQuery();
+        var networks = new NetworkEvents(clusterIds);
         try {
-            engine.lines(new EngineForClient(engine, exchange).versioned("/events" + query), out);
+            String query = networks.query(exchange);
+            engine.lines(
+                    new EngineForClient(engine, exchange)
+                            .versioned(query.isEmpty() ? "/events" : "/events?" + query),
+                    line -> out.accept(networks.translated(line)));
         } catch (IOException | ApiError e) {
             // without an engine, or once it stops, only the cluster's events are sent
         }

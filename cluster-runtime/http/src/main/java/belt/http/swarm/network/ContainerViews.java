@@ -115,7 +115,7 @@ public record ContainerViews(NetworkFinder finder, Engine engine, ApiHandler pas
     }
 
     /// A name or the beginning of an id, and the stand-ins of the cluster's networks whose ids begin so.
-    private static Stream<String> withStandIns(String network, Map<String, String> ids) {
+    static Stream<String> withStandIns(String network, Map<String, String> ids) {
         return Stream.concat(
                 Stream.of(network),
                 ids.entrySet().stream()

@@ -82,7 +82,7 @@ public final class NetworkFinder {
     }
 
     /// The ids of all stand-ins, each with that of its cluster network.
-    Map<String, String> clusterIds() {
+    public Map<String, String> clusterIds() {
         var ids = new LinkedHashMap<String, String>();
         engine.find("/networks?filters=" + encode("{\"label\":[\"" + LABEL + "\"]}")).stream()
                 .flatMap(list -> NetworkAnswers.elements(list).stream())

@@ -60,7 +60,7 @@ class EventsApiTest {
                         Set.of(),
                         new ClientRights(_ -> false, clock),
                         exchange -> exchange.empty(404));
-        new EventsApi(cluster, Engine.none(), log, clock).addTo(router);
+        new EventsApi(cluster, Engine.none(), Map::of, log, clock).addTo(router);
         return ApiServer.start(
                 List.of(new Listener.Unix(folder.resolve("s"), "belt")),
                 "Docker/0.1.0",
