@@ -218,6 +218,7 @@ final class CommandLines {
                     volume move data node2
                     volume restore data
                     volume backup data
+                    rebalance
                     node upgrade node2
                     upgrade
                     repair node1

@@ -114,6 +114,11 @@ public final class CannedApi implements AutoCloseable {
                 {"Nodes":[{"ID":"n1","Name":"node1","State":"ready","Availability":"active","Manager":"leader","Running":1}],
                 "Services":[{"ID":"s1","Name":"web","Mode":"replicated","Running":1,"Desired":2}],"Samples":[]}\
                 """);
+        answers.put(
+                "/belt/v1/balance",
+                """
+                {"Moves":[{"TaskID":"t1","Service":"web","Slot":1,"From":"node1","To":"node2"}],"Fixed":{}}\
+                """);
         answers.put("/events", "");
         String spec = WEB.substring(WEB.indexOf("\"Spec\":") + 7, WEB.indexOf(",\"PreviousSpec\""));
         answers.put(

@@ -577,6 +577,23 @@ public final class ClusterClient implements AutoCloseable {
         return new ClaimSummary(seen.volume(), version, node.id(), node.hostname(), moving);
     }
 
+    /// @param services ids; all if empty
+    /// @throws BeltException.NotFound if the leader is of a version that cannot tell
+    public BalanceSummary balance(List<String> services) {
+        return BalanceSummary.of(
+                object(get("/belt/v1/balance?services=" + word(String.join(",", services)))));
+    }
+
+    /// Has some tasks replaced by the rules of their service's updates.
+    ///
+    /// @param targets by the id of a task, that of its new node
+    public void moveTasks(String service, Map<String, String> targets) {
+        wire.ask(
+                "POST",
+                "/belt/v1/services/" + word(service) + "/move",
+                JsonObject.empty().put(targets, "Targets").bytes());
+    }
+
     public void removeClaim(ClaimSummary seen) {
         wire.ask("DELETE", claimPath(seen), NOTHING);
     }

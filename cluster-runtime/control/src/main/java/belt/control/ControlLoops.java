@@ -12,6 +12,7 @@ import belt.control.orchestrator.Orchestrator;
 import belt.control.reaper.Reaper;
 import belt.control.schedule.JobSchedules;
 import belt.control.scheduler.Scheduler;
+import belt.control.slot.TaskMoves;
 import belt.store.Proposer;
 import belt.store.Store;
 import java.time.InstantSource;
@@ -27,6 +28,7 @@ public final class ControlLoops implements AutoCloseable {
     private final Proposer proposer;
     private final InstantSource clock;
     private final LongAdder placements = new LongAdder();
+    private final TaskMoves moves = new TaskMoves();
     private final List<LoopThread> threads = new ArrayList<>();
 
     /// @param store the state
@@ -39,15 +41,24 @@ public final class ControlLoops implements AutoCloseable {
     }
 
     /// The loops, for callers that drive them step by step.
-    public static List<LoopDriver> drivers(Store store, Proposer proposer, InstantSource clock) {
-        return drivers(store, proposer, clock, new LongAdder());
+    public static List<LoopDriver> drivers(
+            Store store, Proposer proposer, InstantSource clock, TaskMoves moves) {
+        return drivers(store, proposer, clock, moves, new LongAdder());
     }
 
     private static List<LoopDriver> drivers(
-            Store store, Proposer proposer, InstantSource clock, LongAdder placements) {
+            Store store,
+            Proposer proposer,
+            InstantSource clock,
+            TaskMoves moves,
+            LongAdder placements) {
         return List.of(
-                driver(store, proposer, clock, outbox -> new Orchestrator(outbox, clock)),
-                driver(store, proposer, clock, outbox -> new Scheduler(outbox, clock, placements)),
+                driver(store, proposer, clock, outbox -> new Orchestrator(outbox, clock, moves)),
+                driver(
+                        store,
+                        proposer,
+                        clock,
+                        outbox -> new Scheduler(outbox, clock, moves, placements)),
                 driver(store, proposer, clock, outbox -> new Reaper(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new ConstraintEnforcer(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new JobSchedules(outbox, clock)),
@@ -67,11 +78,15 @@ public final class ControlLoops implements AutoCloseable {
 
     /// Starts the loops. Each reads the store first.
     public void start() {
-        for (LoopDriver driver : drivers(store, proposer, clock, placements)) {
+        for (LoopDriver driver : drivers(store, proposer, clock, moves, placements)) {
             var thread = new LoopThread(driver.name(), driver);
             threads.add(thread);
             thread.start();
         }
+    }
+
+    public TaskMoves moves() {
+        return moves;
     }
 
     /// How many tasks got a node since the start.

@@ -1,6 +1,7 @@
 package belt.control;
 
 import belt.control.loop.LoopDriver;
+import belt.control.slot.TaskMoves;
 import belt.model.Availability;
 import belt.model.Node;
 import belt.model.NodeDescription;
@@ -47,12 +48,16 @@ public final class SteppedCluster {
     /// Images whose tasks fail as soon as they run.
     public final Set<String> crashingImages = new HashSet<>();
 
+    /// Those of the present leader.
+    public TaskMoves moves = new TaskMoves();
+
     private List<LoopDriver> loops = List.of();
 
     public void lead() {
         store.resetSoft();
         alive.forEach(this::ready);
-        loops = ControlLoops.drivers(store, log, clock);
+        moves = new TaskMoves();
+        loops = ControlLoops.drivers(store, log, clock, moves);
     }
 
     public void stopLeading() {

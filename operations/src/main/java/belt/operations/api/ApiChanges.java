@@ -156,6 +156,11 @@ public record ApiChanges(ClusterClient client, Access access) {
         return changing("claim volume " + seen.volume()).putClaim(seen, node, moving);
     }
 
+    /// As {@link ClusterClient#moveTasks}.
+    public void moveTasks(String service, Map<String, String> targets) {
+        changing("move tasks of service " + service).moveTasks(service, targets);
+    }
+
     /// As {@link ClusterClient#removeClaim}.
     public void removeClaim(ClaimSummary seen) {
         changing("release volume " + seen.volume()).removeClaim(seen);

@@ -17,6 +17,7 @@ public final class ServiceCommands implements Catalog {
                 "service scale",
                 "service update",
                 "service rm",
+                "rebalance",
                 "why",
                 "service logs",
                 "logs");
@@ -31,6 +32,7 @@ public final class ServiceCommands implements Catalog {
             case "service inspect" -> new ServiceInspect();
             case "service scale" -> new ServiceScale();
             case "service update" -> new ServiceUpdate();
+            case "rebalance" -> new Rebalance();
             case "why" -> new Why();
             case "service rm" -> new ServiceRm();
             case "logs", "service logs" -> new Logs(name);

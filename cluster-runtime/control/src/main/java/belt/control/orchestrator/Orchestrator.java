@@ -8,6 +8,7 @@ import belt.control.slot.OrchestratorState;
 import belt.control.slot.ServiceSlots;
 import belt.control.slot.Slot;
 import belt.control.slot.SlotKey;
+import belt.control.slot.TaskMoves;
 import belt.control.slot.Timers;
 import belt.control.update.Updater;
 import belt.model.Node;
@@ -40,6 +41,7 @@ public final class Orchestrator implements ControlLoop {
 
     private final Outbox outbox;
     private final InstantSource clock;
+    private final TaskMoves moves;
     private @Nullable State state;
 
     /// The loop's state, which is dropped when the loop is reopened.
@@ -54,8 +56,8 @@ public final class Orchestrator implements ControlLoop {
             GlobalReconciler global,
             JobReconciler jobs,
             Set<ServiceSlots> touched) {
-        static State of(Store store, Outbox outbox, InstantSource clock) {
-            var orchestratorState = new OrchestratorState(store);
+        static State of(Store store, Outbox outbox, InstantSource clock, TaskMoves moves) {
+            var orchestratorState = new OrchestratorState(store, moves);
             var decisions = new Decisions(store, outbox, clock);
             var timers = new Timers();
             var restarts = new RestartSupervisor(orchestratorState, decisions, timers);
@@ -75,7 +77,8 @@ public final class Orchestrator implements ControlLoop {
         }
     }
 
-    public Orchestrator(Outbox outbox, InstantSource clock) {
+    public Orchestrator(Outbox outbox, InstantSource clock, TaskMoves moves) {
+        this.moves = moves;
         this.outbox = outbox;
         this.clock = clock;
     }
@@ -87,7 +90,7 @@ public final class Orchestrator implements ControlLoop {
 
     @Override
     public Watch open(Store store) {
-        State fresh = State.of(store, outbox, clock);
+        State fresh = State.of(store, outbox, clock, moves);
         state = fresh;
         return store.watch(
                 view -> {

@@ -9,9 +9,7 @@ import belt.model.NodeFit;
 import belt.model.NodeFit.Obstacle;
 import belt.model.NodeState;
 import belt.model.Service;
-import belt.model.Task;
 import belt.model.VolumeClaim;
-import belt.store.SpecNetworks;
 import belt.store.View;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,19 +38,9 @@ public final class PlacementReport {
 
     /// A verdict for each node, the nearest miss first.
     public static List<NodeFit> of(View view, Service service, Instant now) {
-        var table = new NodeTable();
-        var sets = new Eligibility.Sets(table);
-        var needs =
-                new Needs(
-                        sets,
-                        key -> view.spec(key.service(), key.specVersion()),
-                        spec -> SpecNetworks.usesEncrypted(view, spec));
-        view.nodes().forEach(table::put);
-        var usage = new NodeUsage(table, needs);
-        for (Task task : view.tasks()) {
-            usage.follow(null, task, now);
-        }
-        Need need = needs.acquire(new Need.Key(service.id(), service.specVersion()));
+        var cluster = SchedulerCopy.of(view, now);
+        NodeTable table = cluster.table();
+        Need need = cluster.need(service);
         var verdicts = new ArrayList<NodeFit>();
         if (need != null) {
             List<ClaimedPlace> places =

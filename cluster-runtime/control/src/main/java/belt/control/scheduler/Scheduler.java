@@ -2,6 +2,7 @@ package belt.control.scheduler;
 
 import belt.control.loop.ControlLoop;
 import belt.control.loop.Outbox;
+import belt.control.slot.TaskMoves;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.ServiceSpec;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,7 @@ public final class Scheduler implements ControlLoop {
     private final Outbox outbox;
     private final InstantSource clock;
     private final LongAdder placements;
+    private final TaskMoves moves;
     private @Nullable State state;
 
     /// The loop's state, which is dropped when the loop is reopened.
@@ -59,7 +62,8 @@ public final class Scheduler implements ControlLoop {
     private record Retry(Instant at, TaskId task) {}
 
     /// @param placements counts the tasks that get a node
-    public Scheduler(Outbox outbox, InstantSource clock, LongAdder placements) {
+    public Scheduler(Outbox outbox, InstantSource clock, TaskMoves moves, LongAdder placements) {
+        this.moves = moves;
         this.placements = placements;
         this.outbox = outbox;
         this.clock = clock;
@@ -232,6 +236,7 @@ public final class Scheduler implements ControlLoop {
                 continue;
             } else if (group.ready) {
                 group.ready = false;
+                placeMoved(state, group);
                 place(state, group, now);
             }
             if (!group.unassigned.isEmpty() && group.explainAt != null) {
@@ -280,6 +285,21 @@ public final class Scheduler implements ControlLoop {
                     node = improved.nextSetBit(node + 1)) {
                 group.ready =
                         state.table.has(node) && Filter.allPass(state.table, node, group.need);
+            }
+        }
+    }
+
+    /// A task whose intended node cannot take it any more is placed like any other.
+    private void placeMoved(State state, Group group) {
+        Need need = group.need;
+        Map<Long, NodeId> targets = moves.targets(need.key.service(), need.key.specVersion());
+        if (targets.isEmpty()) {
+            return;
+        }
+        for (Task task : List.copyOf(group.unassigned.values())) {
+            int node = state.table.indexOf(targets.get(task.slot()));
+            if (node >= 0 && Filter.allPass(state.table, node, need)) {
+                assign(state, task, need, node);
             }
         }
     }

@@ -118,6 +118,20 @@ final class Spread {
         }
     }
 
+    /// How many of the service's tasks are in a node's branch on each level, and last on the node itself.
+    int[] crowd(int node) {
+        var counts = new int[levels.size() + 1];
+        Branch branch = root;
+        for (int level = 0; level < levels.size(); level++) {
+            branch =
+                    branch.branches.computeIfAbsent(
+                            label(table.node(node), levels.get(level)), _ -> new Branch());
+            counts[level] = branch.tasks;
+        }
+        counts[levels.size()] = need.counts.of(node);
+        return counts;
+    }
+
     private static boolean known(String descriptor) {
         String lower = descriptor.toLowerCase(Locale.ROOT);
         return lower.startsWith(NODE_LABELS) || lower.startsWith(ENGINE_LABELS);

@@ -30,6 +30,7 @@ public final class OrchestratorState {
     private static final Logger LOG = LoggerFactory.getLogger(OrchestratorState.class);
 
     private final Store store;
+    private final TaskMoves moves;
     private final Map<NodeId, Node> nodes = new LinkedHashMap<>();
     private final Map<ServiceId, ServiceSlots> services = new LinkedHashMap<>();
     private final Map<ServiceId, Specs> specs = new HashMap<>();
@@ -46,8 +47,13 @@ public final class OrchestratorState {
         }
     }
 
-    public OrchestratorState(Store store) {
+    public OrchestratorState(Store store, TaskMoves moves) {
         this.store = store;
+        this.moves = moves;
+    }
+
+    public TaskMoves moves() {
+        return moves;
     }
 
     public Collection<Node> nodes() {
@@ -86,6 +92,7 @@ public final class OrchestratorState {
     public void remove(Service service) {
         services.remove(service.id());
         specs.remove(service.id());
+        moves.remove(service.id());
     }
 
     /// Whether the task's node was removed, or the task must run elsewhere. False for a task without a node.
@@ -114,8 +121,11 @@ public final class OrchestratorState {
         return Constraints.allMatch(specs(service).constraints, node);
     }
 
-    /// Whether the task matches its service's current spec.
+    /// Whether the task matches its service's current spec, and is to stay on its node.
     public boolean fresh(Service service, Task task) {
+        if (moves.has(service, task)) {
+            return false;
+        }
         if (task.specVersion() == service.specVersion()) {
             return true;
         }

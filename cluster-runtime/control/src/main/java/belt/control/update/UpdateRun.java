@@ -36,6 +36,10 @@ final class UpdateRun {
     final long specVersion;
     final UpdateConfig config;
     final int stale;
+
+    /// Whether it only moves tasks to other nodes.
+    final boolean moving;
+
     final Deque<SlotKey> queue;
     final Map<SlotKey, Worker> workers = new LinkedHashMap<>();
 
@@ -49,7 +53,8 @@ final class UpdateRun {
 
     @Nullable Instant finishAt;
 
-    UpdateRun(Service service, boolean rollingBack, Collection<SlotKey> stale) {
+    UpdateRun(Service service, boolean rollingBack, boolean moving, Collection<SlotKey> stale) {
+        this.moving = moving;
         this.specVersion = service.specVersion();
         UpdateConfig said = rollingBack ? service.spec().rollback() : service.spec().update();
         this.config = said == null ? UpdateConfig.DEFAULT : said;
@@ -70,7 +75,10 @@ final class UpdateRun {
 
     FailureAction onFailure() {
         FailureAction action = config.failureAction();
-        return action == null ? FailureAction.PAUSE : action;
+        // the previous spec has nothing to do with a move
+        return action == null || (moving && action == FailureAction.ROLLBACK)
+                ? FailureAction.PAUSE
+                : action;
     }
 
     Duration monitor() {

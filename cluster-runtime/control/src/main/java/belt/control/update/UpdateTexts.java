@@ -14,6 +14,11 @@ public final class UpdateTexts {
         return new UpdateStatus(State.UPDATING, now, null, "update in progress");
     }
 
+    /// The status while tasks are moved to other nodes.
+    public static UpdateStatus moving(Instant now) {
+        return new UpdateStatus(State.UPDATING, now, null, "moving tasks to other nodes");
+    }
+
     static UpdateStatus completed(UpdateStatus before, Instant now) {
         boolean back = before.state() == State.ROLLBACK_STARTED;
         return new UpdateStatus(

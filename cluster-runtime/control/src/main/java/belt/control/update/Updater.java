@@ -75,20 +75,24 @@ public final class Updater {
             return;
         }
         runs.remove(service.id());
-        boolean back = UpdateRun.rollingBack(status);
+        boolean moving = orchestratorState.moves().has(service);
+        boolean back = !moving && UpdateRun.rollingBack(status);
         List<SlotKey> stale =
                 standing.stream()
                         .filter(slot -> open(slots, slot) && stale(slots, slot, back))
                         .map(Slot::key)
                         .toList();
         if (stale.isEmpty()) {
+            if (moving) {
+                orchestratorState.moves().remove(service.id());
+            }
             complete(service, status);
             return;
         }
         if (status == null) {
             decisions.status(service, UpdateTexts.started(decisions.now()));
         }
-        run = new UpdateRun(service, back, stale);
+        run = new UpdateRun(service, back, moving, stale);
         runs.put(service.id(), run);
         LOG.info("updating service {}: {} slots", service.spec().name(), stale.size());
         advance(slots, run, List.of());
@@ -290,6 +294,9 @@ public final class Updater {
             return;
         }
         Service service = slots.service();
+        if (run.moving) {
+            orchestratorState.moves().remove(service.id());
+        }
         if (run.stopped) {
             runs.remove(service.id());
             return;

@@ -7,6 +7,7 @@ import belt.control.loop.LoopDriver;
 import belt.control.loop.Outbox;
 import belt.control.orchestrator.Orchestrator;
 import belt.control.scheduler.Scheduler;
+import belt.control.slot.TaskMoves;
 import belt.model.Node;
 import belt.model.NodeState;
 import belt.model.NodeStatus;
@@ -45,10 +46,16 @@ public final class PlacementBench {
         }
         store.soft(ready);
         var first = new Outbox(log);
-        orchestrator = new LoopDriver(new Orchestrator(first, clock), first, store, clock);
+        orchestrator =
+                new LoopDriver(
+                        new Orchestrator(first, clock, new TaskMoves()), first, store, clock);
         var second = new Outbox(log);
         scheduler =
-                new LoopDriver(new Scheduler(second, clock, new LongAdder()), second, store, clock);
+                new LoopDriver(
+                        new Scheduler(second, clock, new TaskMoves(), new LongAdder()),
+                        second,
+                        store,
+                        clock);
         orchestrator.step(Duration.ZERO);
         scheduler.step(Duration.ZERO);
     }

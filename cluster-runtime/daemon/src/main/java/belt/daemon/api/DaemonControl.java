@@ -4,6 +4,7 @@ import belt.control.allocator.PortAllocator;
 import belt.control.ops.ClaimOps;
 import belt.control.ops.ClusterOps;
 import belt.control.ops.FileOps;
+import belt.control.ops.MoveOps;
 import belt.control.ops.NetworkOps;
 import belt.control.ops.NodeOps;
 import belt.control.ops.OperatorOps;
@@ -11,12 +12,16 @@ import belt.control.ops.ServiceOps;
 import belt.control.ops.TicketOps;
 import belt.control.roles.RaftMembership;
 import belt.control.scheduler.PlacementReport;
+import belt.control.scheduler.Rebalancing;
 import belt.control.slot.DirtyCheck;
+import belt.control.slot.TaskMoves;
 import belt.core.Bytes;
+import belt.daemon.membership.LeaderRole;
 import belt.daemon.membership.ManagerRole;
 import belt.daemon.membership.RaftAdapter;
 import belt.http.swarm.node.ClusterControl;
 import belt.model.AttachedContainer;
+import belt.model.Balance;
 import belt.model.ClusterSpec;
 import belt.model.FileSpec;
 import belt.model.JoinTicket;
@@ -31,10 +36,12 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.StoredFile;
 import belt.model.Task;
+import belt.model.TaskId;
 import belt.model.VolumeClaim;
 import belt.store.View;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// The changes that the API can make, on the leader.
 public final class DaemonControl implements ClusterControl {
@@ -91,6 +98,20 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public List<NodeFit> placement(Service service) {
         return role.store().read(view -> PlacementReport.of(view, service, role.clock().instant()));
+    }
+
+    @Override
+    public Balance balance(Set<ServiceId> chosen) {
+        return role.store()
+                .read(view -> new Rebalancing(view, chosen, role.clock().instant()))
+                .plan();
+    }
+
+    @Override
+    public void moveTasks(ServiceId service, Map<TaskId, NodeId> targets) {
+        // without the leadership the proposal fails
+        TaskMoves moves = role.leader().map(LeaderRole::moves).orElseGet(TaskMoves::new);
+        new MoveOps(role.store(), role.raft(), moves, role.clock()).move(service, targets);
     }
 
     @Override

@@ -10,6 +10,7 @@ import belt.control.ops.NodeAttachments;
 import belt.control.push.InfluxPush;
 import belt.control.roles.RaftMembership;
 import belt.control.roles.Roles;
+import belt.control.slot.TaskMoves;
 import belt.core.BeltException;
 import belt.model.NodeId;
 import belt.store.Proposer;
@@ -56,6 +57,10 @@ public final class LeaderRole implements AutoCloseable {
     /// How many tasks the scheduler gave to nodes.
     public long placements() {
         return loops.placements();
+    }
+
+    public TaskMoves moves() {
+        return loops.moves();
     }
 
     public Roles roles() {

@@ -2,6 +2,7 @@ package belt.http.swarm.node;
 
 import belt.core.Bytes;
 import belt.model.AttachedContainer;
+import belt.model.Balance;
 import belt.model.ClusterSpec;
 import belt.model.FileSpec;
 import belt.model.JoinTicket;
@@ -17,10 +18,12 @@ import belt.model.ServiceSpec;
 import belt.model.SigningCa;
 import belt.model.StoredFile;
 import belt.model.Task;
+import belt.model.TaskId;
 import belt.model.VolumeClaim;
 import belt.store.View;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Changes the cluster's state, on its leader. Requests are already validated on their own; checks that need the state
 /// (versions, names in use, quorum) are made by the implementation, which throws a {@link belt.core.BeltException}
@@ -47,6 +50,16 @@ public interface ClusterControl {
 
     /// What the scheduler says about each node for a service's tasks, the nearest miss first.
     List<NodeFit> placement(Service service);
+
+    /// The moves that would even the tasks out.
+    ///
+    /// @param services all if empty
+    Balance balance(Set<ServiceId> services);
+
+    /// Replaces some tasks by the rules of their service's updates.
+    ///
+    /// @param targets the nodes that they are to go to, if those can take them then
+    void moveTasks(ServiceId service, Map<TaskId, NodeId> targets);
 
     /// Replaces a node's spec.
     ///

@@ -1,0 +1,121 @@
+package belt.cli.command.service;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Execution;
+import belt.cli.command.Exit;
+import belt.cli.command.Spec;
+import belt.cli.output.Result;
+import belt.client.BalanceSummary;
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.core.BeltException;
+import belt.core.Words;
+import belt.operations.api.Apis;
+import belt.operations.plan.PlannedChange;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/// `belt rebalance`.
+final class Rebalance implements Command {
+    /// Each keeps its own rules, and knows nothing of the others.
+    private static final int SERVICES_AT_ONCE = 10;
+
+    @Override
+    public Spec spec() {
+        return Spec.of(
+                        Spec.Group.SERVICES,
+                        "rebalance",
+                        "Even the tasks out over the nodes, with few moves")
+                .arguments("[SERVICE…]")
+                .example("belt rebalance --plan", "which tasks would move, after nodes were added")
+                .example("belt rebalance web", "only those of one service")
+                .note(
+                        "Tasks are replaced as in an update of their service: with its parallelism, delay and order. Services with volumes, writable binds or ports in host mode stay.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        Apis apis = call.apis();
+        ClusterClient manager = apis.manager().client();
+        List<String> chosen =
+                call.arguments().stream()
+                        .map(name -> ServiceNames.require(manager, name).id())
+                        .toList();
+        BalanceSummary balance = balance(manager, chosen);
+        balance.fixed().forEach((service, why) -> call.out().say(service + " stays: " + why));
+        if (balance.moves().isEmpty()) {
+            call.out().nothingToDo();
+            return Exit.DONE;
+        }
+        Set<String> interrupted =
+                manager.services().stream()
+                        .filter(each ->
+                                each.desired() == 1
+                                        && !each.spec()
+                                                .text("UpdateConfig", "Order")
+                                                .equals("start-first"))
+                        .map(ServiceSummary::name)
+                        .collect(Collectors.toSet());
+        return Execution.of(
+                        call,
+                        balance.moves(),
+                        move ->
+                                PlannedChange.update(
+                                        "task",
+                                        move.name(),
+                                        move.from()
+                                                + " → "
+                                                + move.to()
+                                                + (interrupted.contains(move.service())
+                                                        ? "; its service is down meanwhile"
+                                                        : "")))
+                .showing(call.out()::announce)
+                .asking("Move " + Words.count(balance.moves().size(), "task") + "?")
+                .run(() -> {
+                    move(call, apis, balance.moves());
+                    int left = balance(apis.manager().client(), chosen).moves().size();
+                    if (left > 0) {
+                        call.out().say(Words.count(left, "further move") + " would help");
+                        call.out().next(call.again());
+                    }
+                });
+    }
+
+    private static BalanceSummary balance(ClusterClient manager, List<String> services) {
+        try {
+            return manager.balance(services);
+        } catch (BeltException.NotFound e) {
+            throw new BeltException.Refused(
+                            e.code(), "the leader's beltd is too old to move tasks", e)
+                    .withRemedy("belt upgrade");
+        }
+    }
+
+    private static void move(Call call, Apis apis, List<BalanceSummary.Move> moves)
+            throws InterruptedException {
+        Map<String, Map<String, String>> tasks =
+                moves.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        BalanceSummary.Move::service,
+                                        LinkedHashMap::new,
+                                        Collectors.toMap(
+                                                BalanceSummary.Move::task,
+                                                BalanceSummary.Move::target)));
+        for (List<String> services :
+                tasks.keySet().stream().gather(Gatherers.windowFixed(SERVICES_AT_ONCE)).toList()) {
+            for (String service : services) {
+                apis.changes(apis.manager().client())
+                        .moveTasks(service, tasks.getOrDefault(service, Map.of()));
+            }
+            new ConvergenceDisplay(call, apis).await(services);
+            services.forEach(service ->
+                    call.out().result(Result.of("service", service, "rebalanced"), service));
+        }
+    }
+}
