@@ -102,6 +102,6 @@ record FreeSteps(ContractBench bench) {
                 "it declares prices, and its plan has none");
         bench.pause("listings to catch up");
         List<Machine> there = provider.list(Selection.cluster());
-        ContractBench.need(there.isEmpty(), "planning bench.made " + ContractBench.names(there));
+        ContractBench.need(there.isEmpty(), "planning made " + ContractBench.names(there));
     }
 }

@@ -193,11 +193,11 @@ record MachineSteps(ContractBench bench) {
         bench.pause("listings to catch up");
         ContractBench.need(
                 ContractBench.ids(provider.list(Selection.cluster())).contains(real.id()),
-                real.name() + " was deleted for a record that names another bench.cluster()");
+                real.name() + " was deleted for a record that names another cluster");
         ContractBench.need(
                 outcome instanceof Outcome.Failed<Machine>(_, var problem)
                         && problem instanceof BeltException.Refused,
-                "it did not refuse to delete a machine of another bench.cluster()");
+                "it did not refuse to delete a machine of another cluster");
     }
 
     private void forgetting(MachineProvider provider) throws InterruptedException {
@@ -212,6 +212,6 @@ record MachineSteps(ContractBench bench) {
             return;
         }
         throw new ContractBench.Complaint(
-                "it forgot a bench.cluster() that has " + ContractBench.names(bench.made));
+                "it forgot a cluster that has " + ContractBench.names(bench.made));
     }
 }
