@@ -112,8 +112,15 @@ public final class Examination {
                                 .mapToInt(each -> each.info().managers().size())
                                 .max()
                                 .orElse(0));
+        // also those that fell silent during the probes: an address may pass to and fro between two
+        // machines
         return Diagnosis.of(
-                probed.nodes(), unexamined, silent, probed.unknown(), managerCauses, firewall);
+                probed.nodes(),
+                unexamined,
+                addressesOfSilent(machines, unexamined),
+                probed.unknown(),
+                managerCauses,
+                firewall);
     }
 
     /// Another machine may answer in their place.
