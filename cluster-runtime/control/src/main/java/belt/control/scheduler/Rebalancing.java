@@ -145,7 +145,7 @@ public final class Rebalancing {
         Comparator<Integer> fullestFirst =
                 Comparator.<Integer>comparingInt(node -> -table.tasks(node))
                         .thenComparing(node -> node);
-        var nodes = new ArrayList<>(byNode.keySet());
+        var nodes = new HashSet<>(byNode.keySet());
         // what cannot leave a node cannot leave an emptier one either
         var stuck = new HashSet<Crowd>();
         while (moves.size() < MAX_MOVES && !nodes.isEmpty()) {
