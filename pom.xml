@@ -39,6 +39,7 @@
     <module>providers/exec</module>
     <module>providers/aws</module>
     <module>providers/digitalocean</module>
+    <module>providers/hetzner</module>
     <module>templates</module>
     <module>provision</module>
     <module>playbooks</module>
@@ -124,7 +125,9 @@
       <dependency><groupId>belt</groupId><artifactId>belt-provider-aws</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-provider-aws</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-provider-digitalocean</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>belt</groupId><artifactId>belt-provider-hetzner</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-provider-digitalocean</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>belt</groupId><artifactId>belt-provider-hetzner</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-templates</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-operations</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-provision</artifactId><version>${project.version}</version></dependency>

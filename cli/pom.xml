@@ -34,6 +34,7 @@
     <dependency><groupId>belt</groupId><artifactId>belt-provider-exec</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provider-aws</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provider-digitalocean</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-provider-hetzner</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provider-aws</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provider-digitalocean</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><type>test-jar</type><scope>test</scope></dependency>

@@ -74,6 +74,9 @@ class ArchitectureTest extends ArchitectureContract {
                                     "org.apache.http..",
                                     "com.google.gson..")),
                     Map.entry(
+                            "belt.provider.hetzner..",
+                            List.of("belt.provider", "belt.provider.net..")),
+                    Map.entry(
                             "belt.provider.exec..",
                             List.of("belt.provider", "belt.provider.selftest..")),
                     Map.entry(

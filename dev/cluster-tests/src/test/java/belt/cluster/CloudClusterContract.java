@@ -50,6 +50,11 @@ abstract class CloudClusterContract extends SharedCluster {
         return List.of();
     }
 
+    /// The size of those.
+    String size() {
+        return "1gb";
+    }
+
     void describe(String keys) throws IOException {
         operator.file("belt.yaml", "cluster: sky\ncompose: compose.yaml\n" + keys);
     }
@@ -76,7 +81,7 @@ abstract class CloudClusterContract extends SharedCluster {
 
     /// There is no registry: the image `hello` is copied.
     private void joinsByItself(String name) {
-        ok("create", "-y", "--accept-risk", "cost", "1gb", name, "--join", "worker");
+        ok("create", "-y", "--accept-risk", "cost", size(), name, "--join", "worker");
         shell(
                         "'%1$s' docker --host manager1 save hello | '%1$s' docker --host %2$s load"
                                 .formatted(BELT, name))
@@ -271,6 +276,7 @@ abstract class CloudClusterContract extends SharedCluster {
         assertThat(bed.ocean().keys()).isEmpty();
         assertThat(bed.ocean().firewalls()).isEmpty();
         assertThat(bed.ocean().tags()).isEmpty();
+        assertThat(bed.hetzner().things()).isEmpty();
         assertThat(operator.folder().resolve(".belt/sky")).doesNotExist();
         Operator.becomes(
                 "what is left on this host",

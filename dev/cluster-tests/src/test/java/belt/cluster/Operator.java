@@ -92,7 +92,9 @@ final class Operator {
     private ProcessBuilder process(List<String> command) {
         var builder = new ProcessBuilder(command).directory(folder.toFile());
         if (!environment.isEmpty()) {
-            builder.environment().keySet().removeIf(name -> name.matches("(AWS|DIGITALOCEAN)_.*"));
+            builder.environment()
+                    .keySet()
+                    .removeIf(name -> name.matches("(AWS|DIGITALOCEAN|HCLOUD)_.*"));
             builder.environment().put("XDG_CONFIG_HOME", folder.resolve("config").toString());
             builder.environment().putAll(environment);
         }

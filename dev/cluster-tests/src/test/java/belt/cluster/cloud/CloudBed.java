@@ -5,6 +5,7 @@ import belt.net.Cidr;
 import belt.provider.aws.testkit.FakeEc2;
 import belt.provider.digitalocean.testkit.FakeDigitalOcean;
 import belt.provider.digitalocean.testkit.Faults;
+import belt.provider.hetzner.testkit.FakeHetzner;
 import belt.provider.testkit.CloudGuest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,12 +14,13 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A fake EC2 and a fake DigitalOcean that boot real hosts, an office, and an operator outside of them all: this process
+/// Fakes of EC2, DigitalOcean and Hetzner that boot real hosts, an office, and an operator outside of them all: this process
 /// and its children. Needs root and `dev/isolated`. Used by one thread.
 public final class CloudBed {
     /// The operator's address, as machines see it.
@@ -29,6 +31,7 @@ public final class CloudBed {
 
     private final FakeEc2 ec2 = FakeEc2.start(InstantSource.system());
     private final FakeDigitalOcean ocean = FakeDigitalOcean.start(InstantSource.system());
+    private final FakeHetzner hetzner = new FakeHetzner(InstantSource.system(), Optional.empty());
     private final Datacentre.Ground ground;
     private final Services services;
     private final Laptop laptop;
@@ -44,10 +47,12 @@ public final class CloudBed {
         ec2.faults().delay(CHANGE);
         ocean.route(addresses(Wiring.DROPLETS));
         ocean.faults().delays(new Faults.Delays(CHANGE, CHANGE, CHANGE, CHANGE, CHANGE));
+        hetzner.route(addresses(Wiring.SERVERS), CHANGE);
         clouds =
                 List.of(
                         Datacentre.open(ground, Wiring.EC2, ec2::guests),
-                        Datacentre.open(ground, Wiring.DIGITALOCEAN, ocean::guests));
+                        Datacentre.open(ground, Wiring.DIGITALOCEAN, ocean::guests),
+                        Datacentre.open(ground, Wiring.HETZNER, hetzner::guests));
         environment =
                 Map.of(
                         "AWS_ENDPOINT_URL_EC2",
@@ -60,6 +65,10 @@ public final class CloudBed {
                         laptop.publish(ocean.endpoint()).toString(),
                         "DIGITALOCEAN_ACCESS_TOKEN",
                         FakeDigitalOcean.TOKEN,
+                        "HCLOUD_ENDPOINT",
+                        laptop.publish(hetzner.endpoint()).toString(),
+                        "HCLOUD_TOKEN",
+                        FakeHetzner.TOKEN,
                         "BELT_ADDRESS_URL",
                         Services.OWN_ADDRESS,
                         "NO_PROXY",
@@ -98,6 +107,10 @@ public final class CloudBed {
 
     public FakeDigitalOcean ocean() {
         return ocean;
+    }
+
+    public FakeHetzner hetzner() {
+        return hetzner;
     }
 
     /// The server in the office; the first call boots it.
@@ -151,6 +164,7 @@ public final class CloudBed {
     public void close() throws InterruptedException {
         ec2.close();
         ocean.close();
+        hetzner.close();
         for (Datacentre cloud : clouds) {
             cloud.close();
         }

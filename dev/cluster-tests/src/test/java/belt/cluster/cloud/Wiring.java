@@ -50,17 +50,43 @@ enum Wiring {
             machine.ip(
                     "addr add 10.17.0.5/16 dev eth0\nroute add default via "
                             + DROPLETS.addressAt(1));
-            hypervisor.nft(
+            hypervisor.nft(APART);
+        }
+    },
+
+    /// Each link has a single address and a gateway outside it; the private network is routed, with small packets.
+    HETZNER(1450) {
+        @Override
+        void connect(Namespace machine, Namespace hypervisor, CloudGuest.Addresses at)
+                throws InterruptedException {
+            link(machine, "eth0", hypervisor, at.publicAddress(), 32, Internet.MTU);
+            link(machine, "eth1", hypervisor, at.privateAddress(), 32, vpcMtu());
+            hypervisor.ip("addr add 172.31.1.1/32 dev lo");
+            machine.ip(
                     """
-                    table ip apart {
-                        chain passing {
-                            type filter hook forward priority filter; policy drop;
-                            iifname . oifname { eth0 . wan, wan . eth0, eth1 . vpc, vpc . eth1 } accept
-                        }
-                    }
-                    """);
+                    route add 172.31.1.1 dev eth0
+                    route add default via 172.31.1.1
+                    route add %1$s dev eth1
+                    route add %2$s via %1$s
+                    """
+                            .formatted(Cidr.parse(at.subnet()).addressAt(1), at.vpcRange()));
+            hypervisor.nft(APART);
         }
     };
+
+    /// Keeps the public link and the private one apart.
+    private static final String APART =
+            """
+            table ip apart {
+                chain passing {
+                    type filter hook forward priority filter; policy drop;
+                    iifname . oifname { eth0 . wan, wan . eth0, eth1 . vpc, vpc . eth1 } accept
+                }
+            }
+            """;
+
+    /// The public addresses of Hetzner's servers.
+    static final Cidr SERVERS = Cidr.parse("198.51.100.64/26");
 
     /// The public addresses of droplets.
     static final Cidr DROPLETS = Cidr.parse("198.51.100.128/25");

@@ -1,0 +1,45 @@
+package belt.provider.hetzner;
+
+import belt.provider.Surroundings;
+import java.time.Duration;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// Paces calls by the project's budget: 3,600 of them, of which one comes back each second. Every answer says how many are left, whoever
+/// has spent the others, so processes need not share a count. Thread-safe; the lock is a queue.
+final class Budget {
+    static final int CALLS = 3_600;
+
+    /// Left for the operator's other tools.
+    static final int RESERVE = 100;
+
+    private static final Duration ONE_CALL = Duration.ofSeconds(1);
+
+    private final ReentrantLock turn = new ReentrantLock(true);
+    private final Surroundings around;
+    private volatile long remaining = CALLS;
+
+    Budget(Surroundings around) {
+        this.around = around;
+    }
+
+    /// At the reserve, waits for a call to come back.
+    void take() throws InterruptedException {
+        if (remaining > RESERVE) {
+            return;
+        }
+        turn.lockInterruptibly();
+        try {
+            around.waiting().pause(ONE_CALL, "the request budget of the project at Hetzner");
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    void learn(long left) {
+        remaining = left;
+    }
+
+    long remaining() {
+        return remaining;
+    }
+}

@@ -1,0 +1,58 @@
+package belt.provider.hetzner;
+
+import belt.core.BeltException;
+import belt.provider.ProviderProblem;
+
+/// Maps Hetzner's errors to belt's.
+final class Failures {
+    private Failures() {}
+
+    /// @param call `POST /servers`
+    /// @param error empty if the answer had none
+    static BeltException of(String call, int status, Item error) {
+        String code = error.text("code");
+        String what = "Hetzner answered " + call + " with " + (code.isEmpty() ? status : code);
+        BeltException failure =
+                switch (code) {
+                    case "unauthorized" ->
+                            new BeltException.MissingCredentials(
+                                    ProviderProblem.CREDENTIALS, "Hetzner does not take the token");
+                    case "token_readonly", "forbidden" ->
+                            new BeltException.MissingCredentials(
+                                    ProviderProblem.CREDENTIALS, "the token may not do " + call);
+                    case "not_found" -> new BeltException.NotFound(ProviderProblem.NOT_FOUND, what);
+                    case "rate_limit_exceeded" ->
+                            new BeltException.Unreachable(ProviderProblem.RATE_LIMITED, what);
+                    case "resource_limit_exceeded" ->
+                            new BeltException.Refused(
+                                    ProviderProblem.QUOTA,
+                                    "a limit of the project at Hetzner is reached");
+                    case "resource_unavailable", "placement_error", "maintenance" ->
+                            new BeltException.Refused(HetznerProblem.SOLD_OUT, what);
+                    case "uniqueness_error" ->
+                            new BeltException.Conflict(HetznerProblem.NAME_TAKEN, what);
+                    case "conflict", "locked", "resource_in_use" ->
+                            new BeltException.Conflict(HetznerProblem.BUSY, what);
+                    default ->
+                            status >= 500
+                                    ? new BeltException.Unreachable(
+                                            ProviderProblem.UNAVAILABLE, what)
+                                    : code.isEmpty()
+                                            ? new BeltException.OperationFailed(
+                                                    HetznerProblem.ANSWER, what)
+                                            : new BeltException.InvalidInput(
+                                                    HetznerProblem.REFUSED, what);
+                };
+        return error.has("message") ? failure.withDetail(error.text("message")) : failure;
+    }
+
+    /// A call that may have taken effect.
+    static BeltException unknown(String call, BeltException cause) {
+        return new BeltException.Unreachable(
+                        ProviderProblem.OUTCOME_UNKNOWN,
+                        "it is not known whether Hetzner did " + call,
+                        cause)
+                .withDetail(
+                        cause.getMessage() + cause.detail().map(each -> ": " + each).orElse(""));
+    }
+}

@@ -1,0 +1,33 @@
+package belt.provider.hetzner;
+
+import belt.core.ProblemCode;
+
+/// Problems that only Hetzner Cloud has.
+enum HetznerProblem implements ProblemCode {
+    REFUSED("hetzner.refused", "Change the value that the message names"),
+    BUSY("hetzner.busy", "Run the command again when the other action has ended"),
+    SOLD_OUT("hetzner.sold-out", "Choose another size or region, or run belt resume later"),
+    NAME_TAKEN("hetzner.name-taken", "Choose another name, or remove that server at Hetzner"),
+    ACTION_FAILED(
+            "hetzner.action-failed",
+            "Look at the server in Hetzner's console, then run the command again"),
+    ANSWER("hetzner.answer", "Check that HCLOUD_ENDPOINT leads to the API of Hetzner Cloud");
+
+    private final String id;
+    private final String fix;
+
+    HetznerProblem(String id, String fix) {
+        this.id = id;
+        this.fix = fix;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public String fix() {
+        return fix;
+    }
+}

@@ -1,0 +1,244 @@
+package belt.provider.hetzner;
+
+import belt.core.BeltException;
+import belt.core.Outcome;
+import belt.core.Secret;
+import belt.provider.Account;
+import belt.provider.Answers;
+import belt.provider.Batch;
+import belt.provider.ClusterRules;
+import belt.provider.CreatePlan;
+import belt.provider.CreateRequest;
+import belt.provider.FirewallPlan;
+import belt.provider.FirewallRule;
+import belt.provider.ImageOffer;
+import belt.provider.Labels;
+import belt.provider.Machine;
+import belt.provider.MachineProvider;
+import belt.provider.MachineSize;
+import belt.provider.ProviderContext;
+import belt.provider.ProviderType;
+import belt.provider.RegionOffer;
+import belt.provider.Selection;
+import belt.provider.Site;
+import belt.provider.SizeOffer;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/// Hetzner Cloud as a machine provider. Holds no state except connections and the vendor's lists.
+final class HetznerProvider implements MachineProvider {
+    private final ProviderType type;
+    private final Settings settings;
+    private final Names names;
+    private final Api api;
+    private final Catalogue catalogue;
+    private final Servers servers;
+    private final Planner planner;
+    private final ServerActions actions;
+    private final Firewalls firewalls;
+
+    HetznerProvider(ProviderType type, ProviderContext context, Settings settings, Secret token) {
+        this.type = type;
+        this.settings = settings;
+        this.names = new Names(context.cluster());
+        this.api = new Api(settings, token, context.around());
+        this.catalogue = new Catalogue(api, settings, context.around().clock());
+        this.servers = new Servers(api, catalogue, names, context.around());
+        this.planner = new Planner(context, settings, api, catalogue, servers, names);
+        this.actions = new ServerActions(context, api, servers);
+        this.firewalls = new Firewalls(api, names);
+    }
+
+    @Override
+    public ProviderType type() {
+        return type;
+    }
+
+    /// The API tells neither the project nor its limits.
+    @Override
+    public Account check() throws InterruptedException {
+        int count =
+                api.get("/servers?per_page=1")
+                        .object("meta")
+                        .object("pagination")
+                        .decimal("total_entries")
+                        .intValue();
+        var facts = new LinkedHashMap<String, String>();
+        facts.put("requests left", api.budget().remaining() + " of " + Budget.CALLS);
+        return new Account("", 0, count, facts);
+    }
+
+    @Override
+    public List<SizeOffer> sizes() throws InterruptedException {
+        return catalogue.sizes();
+    }
+
+    @Override
+    public List<RegionOffer> regions() throws InterruptedException {
+        return catalogue.regions();
+    }
+
+    @Override
+    public List<ImageOffer> images() throws InterruptedException {
+        return catalogue.images();
+    }
+
+    @Override
+    public MachineSize size(String text) throws InterruptedException {
+        return Catalogue.size(catalogue.requireType(text));
+    }
+
+    @Override
+    public CreatePlan plan(CreateRequest request) throws InterruptedException {
+        return planner.plan(request);
+    }
+
+    @Override
+    public List<Site> sites(CreateRequest request) throws InterruptedException {
+        return planner.sites(request);
+    }
+
+    /// A cluster with machines and without a firewall is left so: which of them are managers is unknown.
+    @Override
+    public CreatePlan prepare(CreatePlan plan) throws InterruptedException {
+        if (!plan.batches().isEmpty()
+                && !firewalls.exist()
+                && list(Selection.cluster()).isEmpty()) {
+            firewalls.apply(
+                    firewalls.plan(ClusterRules.of(settings.adminCidrs(), List.of(22), List.of())));
+        }
+        return planner.prepare(plan);
+    }
+
+    @Override
+    public List<Outcome<Machine>> create(Batch batch, Consumer<Machine> onState)
+            throws InterruptedException {
+        Machine made = servers.create(batch, batch.names().getFirst());
+        onState.accept(made);
+        return Answers.ofCreate(batch, List.of(made), "Hetzner");
+    }
+
+    @Override
+    public List<Machine> list(Selection selection) throws InterruptedException {
+        return servers.machines(
+                switch (selection) {
+                    case Selection.OfCluster _ -> names.selector();
+                    case Selection.OfBatch(String id) ->
+                            names.selector() + "," + Names.BATCH + "=" + id;
+                    case Selection.Everything _ -> Names.CLUSTER;
+                });
+    }
+
+    @Override
+    public List<Outcome<Machine>> delete(Collection<Machine> machines) throws InterruptedException {
+        return actions.delete(machines);
+    }
+
+    @Override
+    public List<Outcome<Machine>> start(Collection<Machine> machines) throws InterruptedException {
+        return actions.start(machines);
+    }
+
+    @Override
+    public List<Outcome<Machine>> stop(Collection<Machine> machines) throws InterruptedException {
+        return actions.stop(machines);
+    }
+
+    @Override
+    public List<Outcome<Machine>> kill(Collection<Machine> machines) throws InterruptedException {
+        return actions.kill(machines);
+    }
+
+    @Override
+    public List<Outcome<Machine>> restart(Collection<Machine> machines)
+            throws InterruptedException {
+        return actions.restart(machines);
+    }
+
+    @Override
+    public List<Outcome<Machine>> resize(Collection<Machine> machines, MachineSize size)
+            throws InterruptedException {
+        return actions.resize(machines, size.text());
+    }
+
+    @Override
+    public List<Outcome<Machine>> label(Collection<Machine> machines, Map<String, String> labels)
+            throws InterruptedException {
+        Map<String, String> encoded = Names.encode(labels);
+        return actions.relabel(machines, all -> all.putAll(encoded)).stream()
+                .map(each -> Labels.added(each, labels))
+                .toList();
+    }
+
+    @Override
+    public FirewallPlan firewall(List<FirewallRule> rules) throws InterruptedException {
+        return firewalls.plan(rules);
+    }
+
+    @Override
+    public void apply(FirewallPlan plan) throws InterruptedException {
+        firewalls.apply(plan);
+    }
+
+    private List<Machine> markedAsManagers() throws InterruptedException {
+        return servers.machines(names.selector() + "," + Names.MANAGER);
+    }
+
+    @Override
+    public Set<String> managers() throws InterruptedException {
+        return markedAsManagers().stream().map(Machine::id).collect(Collectors.toSet());
+    }
+
+    @Override
+    public void managers(Collection<Machine> machines) throws InterruptedException {
+        List<Machine> marked = markedAsManagers();
+        requireDone(
+                actions.relabel(
+                        without(machines, marked), labels -> labels.put(Names.MANAGER, "")));
+        requireDone(
+                actions.relabel(without(marked, machines), labels -> labels.remove(Names.MANAGER)));
+    }
+
+    private static List<Machine> without(Collection<Machine> all, Collection<Machine> others) {
+        return all.stream()
+                .filter(each -> others.stream().noneMatch(other -> other.id().equals(each.id())))
+                .toList();
+    }
+
+    /// A server that is gone needs no label.
+    private static void requireDone(List<Outcome<Machine>> outcomes) {
+        for (Outcome<Machine> outcome : outcomes) {
+            if (outcome instanceof Outcome.Failed<Machine>(_, var problem)
+                    && !(problem instanceof BeltException.NotFound)) {
+                throw problem;
+            }
+        }
+    }
+
+    @Override
+    public void forgetCluster() throws InterruptedException {
+        Answers.requireNone(
+                names.cluster(),
+                servers.select(names.selector()).stream()
+                        .filter(each -> !each.text("status").equals("deleting"))
+                        .map(each -> each.labels().getOrDefault(Names.MACHINE, each.text("name")))
+                        .toList(),
+                "at Hetzner");
+        firewalls.forget();
+        for (String kind : List.of("placement_groups", "networks", "ssh_keys")) {
+            for (Item each : api.all(kind, "label_selector", names.selector())) {
+                api.delete("/" + kind + "/" + each.id());
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        api.close();
+    }
+}

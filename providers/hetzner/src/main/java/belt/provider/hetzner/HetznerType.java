@@ -1,0 +1,82 @@
+package belt.provider.hetzner;
+
+import belt.provider.Billing;
+import belt.provider.Capability;
+import belt.provider.MachineProvider;
+import belt.provider.Missing;
+import belt.provider.ProviderContext;
+import belt.provider.ProviderOption;
+import belt.provider.ProviderOptions;
+import belt.provider.ProviderType;
+import java.net.URI;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// `--driver hetzner`: Hetzner Cloud.
+public final class HetznerType implements ProviderType {
+    static final String NAME = "hetzner";
+    static final int USER_DATA_BYTES = 32 << 10;
+
+    /// Each started hour, up to the monthly price, which about 26 days reach.
+    private static final Billing BILLING = Billing.HOURLY.withLongestMonth(Duration.ofDays(26));
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+        return EnumSet.of(
+                Capability.STOP_START,
+                Capability.RESTART,
+                Capability.RESIZE,
+                Capability.RELABEL,
+                Capability.PRICES,
+                Capability.REGIONS,
+                Capability.IMAGES,
+                Capability.USER_DATA,
+                Capability.HOST_KEYS,
+                Capability.KEYS,
+                Capability.FIREWALL,
+                Capability.MANAGER_RULES,
+                Capability.IDEMPOTENT_CREATE,
+                Capability.TAGS);
+    }
+
+    @Override
+    public int mostUserDataBytes() {
+        return USER_DATA_BYTES;
+    }
+
+    @Override
+    public List<ProviderOption> options() {
+        return Settings.OPTIONS;
+    }
+
+    @Override
+    public List<Missing> preflight() {
+        return List.of();
+    }
+
+    @Override
+    public Billing billing() {
+        return BILLING;
+    }
+
+    @Override
+    public @Nullable URI endpoint(ProviderContext context) {
+        URI api = Settings.read(ProviderOptions.read(this, context)).api();
+        return api.equals(Settings.VENDOR) ? null : api;
+    }
+
+    @Override
+    public MachineProvider open(ProviderContext context) {
+        Settings settings = Settings.read(ProviderOptions.read(this, context));
+        return new HetznerProvider(
+                this, context, settings, context.credentials().require(Settings.TOKEN, this));
+    }
+}

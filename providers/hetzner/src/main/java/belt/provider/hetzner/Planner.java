@@ -1,0 +1,291 @@
+package belt.provider.hetzner;
+
+import belt.core.BeltException;
+import belt.core.Sha256;
+import belt.core.Words;
+import belt.provider.Batch;
+import belt.provider.CreatePlan;
+import belt.provider.CreateRequest;
+import belt.provider.Machine;
+import belt.provider.MachineSpec;
+import belt.provider.ProviderContext;
+import belt.provider.ProviderProblem;
+import belt.provider.Site;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Turns a request into calls, one for each machine, and makes what they share.
+record Planner(
+        ProviderContext context,
+        Settings settings,
+        Api api,
+        Catalogue catalogue,
+        Servers servers,
+        Names names) {
+    /// Keys of a batch's resolved values: locations to try next, the first address of its network, and its placement group.
+    static final String ELSEWHERE = "elsewhere";
+
+    private static final String NETWORK = "network";
+    private static final String GROUP = "group";
+
+    /// Those that {@link #prepare} adds.
+    static final String KEY = "key";
+
+    static final String NETWORK_ID = "network-id";
+    static final String GROUP_ID = "group-id";
+
+    private static final int TOGETHER = 8;
+
+    /// Servers in a placement group.
+    private static final int GROUP_SIZE = 10;
+
+    private record Place(String region, PrivateNetwork network) {}
+
+    CreatePlan plan(CreateRequest request) throws InterruptedException {
+        MachineSpec asked = request.spec();
+        request.names().forEach(names::server);
+        Names.encode(asked.labels());
+        Item type = catalogue.requireType(or(asked.size(), settings.size()));
+        Item image = catalogue.requireImage(or(asked.image(), settings.image()), type);
+        MachineSpec spec =
+                asked.withSize(type.text("name"))
+                        .withImage(image.text("id"))
+                        .withUserData(or(asked.userData(), settings.userData()));
+        int bytes = spec.userData().getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > HetznerType.USER_DATA_BYTES) {
+            throw new BeltException.InvalidInput(
+                    HetznerProblem.REFUSED,
+                    "the user data has "
+                            + bytes
+                            + " bytes, Hetzner takes "
+                            + HetznerType.USER_DATA_BYTES);
+        }
+        List<String> offering = catalogue.locations(type);
+        for (String region : regions(request)) {
+            catalogue.requireZone(region);
+            if (!offering.contains(region)) {
+                throw new BeltException.InvalidInput(
+                                ProviderProblem.UNKNOWN_SIZE,
+                                "location " + region + " has no server type " + spec.size())
+                        .withDetail(
+                                offering.isEmpty()
+                                        ? "no location has it any more"
+                                        : "it is in " + String.join(", ", offering));
+            }
+        }
+        List<Machine> there = servers.machines(names.selector());
+        Map<String, Place> places = places(request, there);
+        var groups = new HashMap<String, Integer>();
+        there.forEach(each -> groups.merge(stem(each.name()), 1, Integer::sum));
+        var batches = new ArrayList<Batch>();
+        for (Map.Entry<String, Place> each : places.entrySet()) {
+            Place place = each.getValue();
+            var resolved =
+                    new HashMap<>(
+                            Map.of(
+                                    NETWORK,
+                                    place.network().first(),
+                                    ELSEWHERE,
+                                    elsewhere(place, offering)));
+            // a small group is the managers, or servers that stand in for each other
+            if (request.names().size() <= GROUP_SIZE
+                    && groups.merge(stem(each.getKey()), 1, Integer::sum) <= GROUP_SIZE) {
+                resolved.put(GROUP, stem(each.getKey()));
+            }
+            batches.add(
+                    Batch.of(
+                            List.of(each.getKey()),
+                            spec.withRegion(place.region()).withResolved(resolved),
+                            catalogue.findPrice(type, place.region()).orElse(null)));
+        }
+        Set<String> existing =
+                request.names().stream()
+                        .filter(name -> !places.containsKey(name))
+                        .collect(Collectors.toSet());
+        var platform =
+                new CreatePlan.Platform(
+                        type.text("architecture").equals("arm") ? "arm64" : "x86_64",
+                        or(image.text("name"), image.text("id")));
+        return new CreatePlan(
+                batches,
+                existing,
+                Math.min(TOGETHER, context.parallel()),
+                notes(places.values()),
+                Optional.of(platform));
+    }
+
+    private static String stem(String name) {
+        return name.replaceFirst("[-.]?[0-9]+$", "");
+    }
+
+    private static String or(String asked, String usual) {
+        return asked.isEmpty() ? usual : asked;
+    }
+
+    private List<String> regions(CreateRequest request) {
+        return (request.regions().isEmpty()
+                        ? List.of(or(request.spec().region(), settings.region()))
+                        : request.regions())
+                .stream().map(each -> each.toLowerCase(Locale.ROOT)).toList();
+    }
+
+    /// For each machine that does not exist, its region in turn and the first network there with room.
+    private Map<String, Place> places(CreateRequest request, List<Machine> there)
+            throws InterruptedException {
+        var counts = new HashMap<PrivateNetwork, Integer>();
+        there.forEach(each ->
+                PrivateNetwork.of(each.network().clusterAddress())
+                        .ifPresent(network -> counts.merge(network, 1, Integer::sum)));
+        Set<String> existing = there.stream().map(Machine::name).collect(Collectors.toSet());
+        List<String> regions = regions(request);
+        var places = new LinkedHashMap<String, Place>();
+        for (String name : request.names()) {
+            if (!existing.contains(name)) {
+                String region = regions.get(places.size() % regions.size());
+                var network = new PrivateNetwork(catalogue.requireZone(region), 0);
+                while (counts.getOrDefault(network, 0) >= PrivateNetwork.SERVERS) {
+                    network = new PrivateNetwork(network.zone(), network.number() + 1);
+                }
+                counts.merge(network, 1, Integer::sum);
+                places.put(name, new Place(region, network));
+            }
+        }
+        return places;
+    }
+
+    private String elsewhere(Place place, List<String> offering) throws InterruptedException {
+        var others = new ArrayList<String>();
+        for (String region : settings.stays() ? List.<String>of() : offering) {
+            if (!region.equals(place.region())
+                    && catalogue.requireZone(region).equals(place.network().zone())) {
+                others.add(region);
+            }
+        }
+        return String.join(",", others);
+    }
+
+    private List<String> notes(Collection<Place> places) throws InterruptedException {
+        var notes = new ArrayList<String>();
+        if (!places.isEmpty() && catalogue.isInEuros()) {
+            notes.add(
+                    "Hetzner charges in euros: the prices count "
+                            + settings.dollarsPerEuro()
+                            + " dollars for one");
+        }
+        if (places.stream().anyMatch(each -> each.network().number() > 0)) {
+            notes.add(
+                    "a private network takes "
+                            + PrivateNetwork.SERVERS
+                            + " servers: further ones form sites of their own, with encrypted traffic between them");
+        }
+        long left = api.budget().remaining();
+        long missing = places.size() - (left - Budget.RESERVE);
+        if (places.size() > Budget.RESERVE || missing > 0) {
+            notes.add(
+                    "each machine takes one of the project's "
+                            + Budget.CALLS
+                            + " requests an hour, and "
+                            + left
+                            + " are left"
+                            + (missing > 0
+                                    ? ": it takes at least "
+                                            + Words.count((int) Math.ceilDiv(missing, 60), "minute")
+                                    : ""));
+        }
+        return notes;
+    }
+
+    List<Site> sites(CreateRequest request) throws InterruptedException {
+        List<Machine> there = servers.machines(names.selector());
+        Set<String> asked = Set.copyOf(request.names());
+        return Stream.concat(
+                        there.stream()
+                                .filter(each -> asked.contains(each.name()))
+                                .flatMap(each ->
+                                        PrivateNetwork.of(each.network().clusterAddress())
+                                                .stream()),
+                        places(request, there).values().stream().map(Place::network))
+                .distinct()
+                .map(PrivateNetwork::site)
+                .toList();
+    }
+
+    /// Makes the key, the networks and the placement groups, and adds their ids.
+    CreatePlan prepare(CreatePlan plan) throws InterruptedException {
+        var keys = new HashMap<String, Optional<String>>();
+        var networks = new HashMap<String, Optional<Long>>();
+        var groups = new HashMap<String, Optional<Long>>();
+        for (Batch batch : plan.batches()) {
+            MachineSpec spec = batch.spec();
+            if (!spec.sshPublicKey().isEmpty() && !keys.containsKey(spec.sshPublicKey())) {
+                keys.put(spec.sshPublicKey(), Optional.of(key(spec.sshPublicKey())));
+            }
+            String network = spec.resolved().getOrDefault(NETWORK, "");
+            if (!networks.containsKey(network)) {
+                networks.put(
+                        network,
+                        Optional.of(PrivateNetwork.of(network).orElseThrow().ensure(api, names)));
+            }
+            String group = spec.resolved().get(GROUP);
+            if (group != null && !groups.containsKey(group)) {
+                groups.put(group, findGroup(group));
+            }
+        }
+        return plan.map(batch -> {
+            MachineSpec spec = batch.spec();
+            var resolved = new HashMap<>(spec.resolved());
+            keys.getOrDefault(spec.sshPublicKey(), Optional.empty())
+                    .ifPresent(name -> resolved.put(KEY, name));
+            networks.getOrDefault(spec.resolved().get(NETWORK), Optional.empty())
+                    .ifPresent(id -> resolved.put(NETWORK_ID, id.toString()));
+            groups.getOrDefault(spec.resolved().get(GROUP), Optional.empty())
+                    .ifPresent(id -> resolved.put(GROUP_ID, id.toString()));
+            return batch.withSpec(spec.withResolved(resolved));
+        });
+    }
+
+    /// The project may have the key under another name, and takes it only once.
+    private String key(String line) throws InterruptedException {
+        String material = material(line);
+        Optional<Item> there =
+                api.all("ssh_keys").stream()
+                        .filter(each -> material(each.text("public_key")).equals(material))
+                        .findFirst();
+        return (there.isPresent()
+                        ? there.get()
+                        : api.ensure(
+                                "ssh_keys",
+                                names.shared(Sha256.ofText(material).substring(0, 8)),
+                                Map.of("public_key", line.strip(), "labels", names.own())))
+                .text("name");
+    }
+
+    /// Without the comment.
+    private static String material(String line) {
+        return Stream.of(line.strip().split("\\s+")).limit(2).collect(Collectors.joining(" "));
+    }
+
+    /// Empty if the project may have no further group: machines are made all the same.
+    private Optional<Long> findGroup(String stem) throws InterruptedException {
+        try {
+            return Optional.of(
+                    api.ensure(
+                                    "placement_groups",
+                                    names.shared(stem).strip(),
+                                    Map.of("type", "spread", "labels", names.own()))
+                            .id());
+        } catch (BeltException.Refused _) {
+            return Optional.empty();
+        }
+    }
+}

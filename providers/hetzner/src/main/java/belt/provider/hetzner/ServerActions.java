@@ -1,0 +1,264 @@
+package belt.provider.hetzner;
+
+import belt.core.BeltException;
+import belt.core.Fanout;
+import belt.core.Outcome;
+import belt.core.Words;
+import belt.provider.Machine;
+import belt.provider.ProviderContext;
+import belt.provider.ProviderProblem;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What is done to existing servers. Each is checked to be its record's cluster's first, and they are watched by listings where that takes
+/// fewer calls than asking for each.
+record ServerActions(ProviderContext context, Api api, Servers servers) {
+    private static final Duration POLL = Duration.ofSeconds(3);
+
+    /// A guest may ignore the signal to shut down.
+    private static final Duration CLEAN_STOP = Duration.ofMinutes(2);
+
+    private static final int FEW = 5;
+
+    private interface Action {
+        void on(Item server) throws InterruptedException;
+    }
+
+    /// Those that exist, by id.
+    private Map<String, Item> look(Collection<Machine> machines) throws InterruptedException {
+        var found = new HashMap<String, Item>();
+        if (machines.size() > FEW) {
+            servers.select(Names.CLUSTER).forEach(each -> found.put(each.text("id"), each));
+        }
+        for (Machine machine : machines) {
+            // one without belt's label is in no listing, and must be refused all the same
+            if (!found.containsKey(machine.id()) && machine.id().matches("[0-9]{1,18}")) {
+                try {
+                    found.put(machine.id(), api.get("/servers/" + machine.id()).object("server"));
+                } catch (BeltException.NotFound _) {
+                    // gone
+                }
+            }
+        }
+        return found;
+    }
+
+    /// @param mayBeGone whether one that does not exist counts as done
+    private List<Outcome<Machine>> each(
+            Collection<Machine> machines, boolean mayBeGone, Action action)
+            throws InterruptedException {
+        Map<String, Item> found = look(machines);
+        return new Fanout(context.parallel())
+                .run(
+                        machines.stream()
+                                .map(machine ->
+                                        new Fanout.Job<>(
+                                                machine.name(),
+                                                () -> {
+                                                    Item server = found.get(machine.id());
+                                                    if (server == null && !mayBeGone) {
+                                                        throw gone(machine);
+                                                    }
+                                                    if (server != null) {
+                                                        if (!Names.encode(machine.cluster())
+                                                                .equals(
+                                                                        server.labels()
+                                                                                .get(
+                                                                                        Names
+                                                                                                .CLUSTER))) {
+                                                            throw new BeltException.Refused(
+                                                                    ProviderProblem.NOT_OURS,
+                                                                    "server "
+                                                                            + machine.id()
+                                                                            + " at Hetzner is not of cluster "
+                                                                            + machine.cluster());
+                                                        }
+                                                        action.on(server);
+                                                    }
+                                                    return machine;
+                                                }))
+                                .toList());
+    }
+
+    private static BeltException gone(Machine machine) {
+        return new BeltException.NotFound(
+                ProviderProblem.NOT_FOUND,
+                "Hetzner has no server " + machine.id() + " for " + machine.name());
+    }
+
+    private void act(Item server, String action, Map<String, ?> body) throws InterruptedException {
+        api.call("POST", "/servers/" + server.id() + "/actions/" + action, body);
+    }
+
+    private Action unless(String status, String action) {
+        return server -> {
+            if (!server.text("status").equals(status)) {
+                act(server, action, Map.of());
+            }
+        };
+    }
+
+    private static Predicate<Item> is(String status) {
+        return server ->
+                server.text("status").equals(status) && !server.text("locked").equals("true");
+    }
+
+    /// Waits for those that have not failed.
+    ///
+    /// @param wanted for the message: `off`
+    private List<Outcome<Machine>> await(
+            List<Outcome<Machine>> begun, Predicate<Item> done, String wanted, Duration limit)
+            throws InterruptedException {
+        var outcomes = new LinkedHashMap<String, Outcome<Machine>>();
+        var open = new ArrayList<Machine>();
+        for (Outcome<Machine> each : begun) {
+            outcomes.put(each.node(), each);
+            if (each instanceof Outcome.Done<Machine>(_, var machine)) {
+                open.add(machine);
+            }
+        }
+        Instant end = context.around().clock().instant().plus(limit);
+        while (!open.isEmpty()) {
+            Map<String, Item> found = look(open);
+            boolean late = !context.around().clock().instant().isBefore(end);
+            for (Iterator<Machine> machines = open.iterator(); machines.hasNext(); ) {
+                Machine machine = machines.next();
+                Item server = found.get(machine.id());
+                if (server == null) {
+                    outcomes.put(
+                            machine.name(), new Outcome.Failed<>(machine.name(), gone(machine)));
+                } else if (done.test(server)) {
+                    outcomes.put(
+                            machine.name(),
+                            new Outcome.Done<>(machine.name(), servers.machine(server)));
+                } else if (late) {
+                    outcomes.put(
+                            machine.name(),
+                            new Outcome.Failed<>(
+                                    machine.name(),
+                                    new BeltException.OperationFailed(
+                                            HetznerProblem.ACTION_FAILED,
+                                            machine.name()
+                                                    + " is not "
+                                                    + wanted
+                                                    + " after "
+                                                    + limit.toSeconds()
+                                                    + " s: it is "
+                                                    + server.text("status"))));
+                } else {
+                    continue;
+                }
+                machines.remove();
+            }
+            if (!open.isEmpty()) {
+                context.around()
+                        .waiting()
+                        .pause(POLL, Words.count(open.size(), "server") + " to be " + wanted);
+            }
+        }
+        return List.copyOf(outcomes.values());
+    }
+
+    List<Outcome<Machine>> delete(Collection<Machine> machines) throws InterruptedException {
+        return each(machines, true, server -> api.delete("/servers/" + server.id()));
+    }
+
+    List<Outcome<Machine>> start(Collection<Machine> machines) throws InterruptedException {
+        return await(
+                each(machines, false, unless("running", "poweron")),
+                is("running"),
+                "running",
+                context.timeout());
+    }
+
+    List<Outcome<Machine>> kill(Collection<Machine> machines) throws InterruptedException {
+        return await(
+                each(machines, false, unless("off", "poweroff")),
+                is("off"),
+                "off",
+                context.timeout());
+    }
+
+    /// Cuts the power of those that do not shut down.
+    List<Outcome<Machine>> stop(Collection<Machine> machines) throws InterruptedException {
+        List<Outcome<Machine>> asked =
+                await(
+                        each(machines, false, unless("off", "shutdown")),
+                        is("off"),
+                        "off",
+                        CLEAN_STOP);
+        Set<String> deaf =
+                asked.stream()
+                        .filter(each ->
+                                each instanceof Outcome.Failed<Machine>(_, var problem)
+                                        && problem.code() == HetznerProblem.ACTION_FAILED)
+                        .map(Outcome::node)
+                        .collect(Collectors.toSet());
+        var killed = new HashMap<String, Outcome<Machine>>();
+        kill(machines.stream().filter(each -> deaf.contains(each.name())).toList())
+                .forEach(each -> killed.put(each.node(), each));
+        return asked.stream().map(each -> killed.getOrDefault(each.node(), each)).toList();
+    }
+
+    /// Hetzner's reboot only sends a signal, and its end cannot be seen.
+    List<Outcome<Machine>> restart(Collection<Machine> machines) throws InterruptedException {
+        List<Outcome<Machine>> stopped = stop(machines);
+        var started = new HashMap<String, Outcome<Machine>>();
+        start(
+                        stopped.stream()
+                                .flatMap(each ->
+                                        each instanceof Outcome.Done<Machine>(_, var machine)
+                                                ? Stream.of(machine)
+                                                : Stream.empty())
+                                .toList())
+                .forEach(each -> started.put(each.node(), each));
+        return stopped.stream().map(each -> started.getOrDefault(each.node(), each)).toList();
+    }
+
+    /// The disk keeps its size, so that the way back stays open.
+    List<Outcome<Machine>> resize(Collection<Machine> machines, String type)
+            throws InterruptedException {
+        Predicate<Item> fits = server -> server.object("server_type").text("name").equals(type);
+        return await(
+                each(
+                        machines,
+                        false,
+                        server -> {
+                            if (!fits.test(server)) {
+                                act(
+                                        server,
+                                        "change_type",
+                                        Map.of("server_type", type, "upgrade_disk", false));
+                            }
+                        }),
+                fits.and(is("off").or(is("running"))),
+                "a " + type,
+                context.timeout());
+    }
+
+    /// The call replaces all labels of a server.
+    List<Outcome<Machine>> relabel(
+            Collection<Machine> machines, Consumer<Map<String, String>> change)
+            throws InterruptedException {
+        return each(
+                machines,
+                false,
+                server -> {
+                    Map<String, String> labels = server.labels();
+                    change.accept(labels);
+                    api.call("PUT", "/servers/" + server.id(), Map.of("labels", labels));
+                });
+    }
+}

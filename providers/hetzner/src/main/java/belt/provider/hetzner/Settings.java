@@ -1,0 +1,87 @@
+package belt.provider.hetzner;
+
+import belt.provider.ProviderOption;
+import belt.provider.ProviderOptions;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Set;
+
+/// The parsed options. Token and endpoint have the variables of Hetzner's own tools.
+///
+/// @param authorities a file with the certificate authorities to trust; empty for the JDK's
+/// @param stays whether a machine is not to be made in another location when its own is sold out
+/// @param adminCidrs address ranges that may reach SSH and the API of a new cluster
+/// @param dollarsPerEuro converts the prices of an account that pays in euros
+record Settings(
+        URI api,
+        String authorities,
+        String region,
+        String size,
+        String image,
+        boolean stays,
+        List<String> adminCidrs,
+        String userData,
+        BigDecimal dollarsPerEuro) {
+    static final URI VENDOR = URI.create("https://api.hetzner.cloud/v1");
+    static final String TOKEN = "api-token";
+
+    static final List<ProviderOption> OPTIONS =
+            List.of(
+                    ProviderOption.secret(TOKEN, "API token of the project, with write access")
+                            .env("HCLOUD_TOKEN"),
+                    ProviderOption.of("api-url", "where the API is")
+                            .env("HCLOUD_ENDPOINT")
+                            .usually(VENDOR.toString()),
+                    ProviderOption.of(
+                                    "ca-bundle",
+                                    "file with the certificate authorities to trust there")
+                            .env("SSL_CERT_FILE"),
+                    ProviderOption.of("region", "location").usually("fsn1"),
+                    ProviderOption.of("size", "server type where none is given").usually("cx23"),
+                    ProviderOption.of("image", "image: its name, or the id of a snapshot")
+                            .usually("debian-12"),
+                    ProviderOption.of(
+                            "exact-region",
+                            "fail when the location is sold out, instead of taking another of its zone"),
+                    ProviderOption.of(
+                            "admin-cidr",
+                            "who may reach SSH and the API of a new cluster; found out where empty"),
+                    ProviderOption.of(ProviderOptions.USER_DATA, "file with a cloud-init document"),
+                    ProviderOption.of(
+                                    "dollars-per-euro",
+                                    "converts prices, which belt counts in dollars")
+                            .usually("1.20"));
+
+    static Settings read(ProviderOptions options) {
+        String rate = options.get("dollars-per-euro", "");
+        if (!rate.matches("[0-9]{1,3}(\\.[0-9]{1,6})?") || new BigDecimal(rate).signum() == 0) {
+            throw options.bad("dollars-per-euro", "it is a number above 0: 1.20");
+        }
+        return new Settings(
+                api(options),
+                options.get("ca-bundle", ""),
+                options.get("region", ""),
+                options.get("size", ""),
+                options.get("image", ""),
+                options.has("exact-region"),
+                options.words("admin-cidr"),
+                options.userData().orElse(""),
+                new BigDecimal(rate));
+    }
+
+    private static URI api(ProviderOptions options) {
+        try {
+            URI uri = new URI(options.get("api-url", "").replaceFirst("/+$", ""));
+            if (Set.of("http", "https").contains(String.valueOf(uri.getScheme()))
+                    && uri.getHost() != null
+                    && uri.getUserInfo() == null) {
+                return uri;
+            }
+        } catch (URISyntaxException _) {
+            // reported below
+        }
+        throw options.bad("api-url", "it is an http or https URL: " + VENDOR);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package belt.provider.hetzner;
+
+import org.jspecify.annotations.NullMarked;

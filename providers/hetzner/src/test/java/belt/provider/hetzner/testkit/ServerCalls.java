@@ -1,0 +1,203 @@
+package belt.provider.hetzner.testkit;
+
+import belt.provider.testkit.CloudGuest;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// The servers of the fake's project. Used under its lock.
+final class ServerCalls {
+    private static final Set<String> FIELDS =
+            Set.of(
+                    "name",
+                    "server_type",
+                    "image",
+                    "location",
+                    "labels",
+                    "ssh_keys",
+                    "networks",
+                    "placement_group",
+                    "firewalls",
+                    "user_data",
+                    "public_net",
+                    "start_after_create",
+                    "automount",
+                    "volumes");
+
+    final Map<Long, FakeServer> servers = new TreeMap<>();
+
+    /// `cx23 fsn1`.
+    final Set<String> soldOut = new HashSet<>();
+
+    int limit = 10_000;
+    Duration delay = Duration.ofSeconds(12);
+    LongFunction<String> addresses = id -> "198.18." + (id >> 8 & 255) + "." + (id & 255);
+
+    private final SharedCalls shared;
+
+    ServerCalls(SharedCalls shared) {
+        this.shared = shared;
+    }
+
+    FakeServer require(String id) {
+        return Optional.ofNullable(servers.get(Long.valueOf(id)))
+                .orElseThrow(() -> Refusal.notFound("server " + id));
+    }
+
+    FakeServer create(Map<?, ?> asked, long id, Instant now) {
+        asked.keySet()
+                .forEach(field ->
+                        Refusal.unless(
+                                FIELDS.contains(String.valueOf(field)), String.valueOf(field)));
+        String name = Documents.text(asked, "name");
+        Refusal.unless(
+                name.length() <= 63
+                        && name.matches(
+                                "(?i)[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*"),
+                "name");
+        Refusal.unless(
+                Documents.text(asked, "user_data").getBytes(StandardCharsets.UTF_8).length
+                        <= 32 << 10,
+                "user_data");
+        Documents.list(asked, "ssh_keys").forEach(key -> shared.require("ssh_keys", key));
+        if (servers.values().stream().anyMatch(each -> each.name().equals(name))) {
+            throw new Refusal(409, "uniqueness_error", "server name is already used");
+        }
+        if (servers.size() >= limit) {
+            throw new Refusal(403, "resource_limit_exceeded", "server limit reached");
+        }
+        var server = new FakeServer(id, asked, now, delay, addresses.apply(id));
+        requireOffered(server.type, server);
+        Object group = asked.get("placement_group");
+        if (group != null) {
+            shared.require("placement_groups", group);
+            Refusal.unless(
+                    servers.values().stream()
+                                    .filter(each -> group.equals(each.asked.get("placement_group")))
+                                    .count()
+                            < 10,
+                    "placement_group");
+        }
+        Documents.list(asked, "networks")
+                .forEach(network -> attach(server, shared.require("networks", network)));
+        servers.put(id, server);
+        return server;
+    }
+
+    private void requireOffered(Map<String, @Nullable Object> type, FakeServer server) {
+        Object place = server.location.get("name");
+        Refusal.unless(
+                Documents.list(type, "locations").stream()
+                        .anyMatch(
+                                each -> Objects.equals(Documents.object(each).get("name"), place)),
+                "location");
+        if (soldOut.contains(type.get("name") + " " + place)) {
+            throw new Refusal(412, "resource_unavailable", "error during placement");
+        }
+    }
+
+    private void attach(FakeServer server, Map<String, @Nullable Object> network) {
+        Refusal.unless(
+                Documents.list(network, "subnets").stream()
+                        .anyMatch(each ->
+                                Objects.equals(
+                                        Documents.object(each).get("network_zone"),
+                                        server.location.get("network_zone"))),
+                "networks");
+        Set<String> taken =
+                servers.values().stream()
+                        .filter(each ->
+                                each.network != null
+                                        && Objects.equals(
+                                                each.network.get("id"), network.get("id")))
+                        .map(each -> each.privateAddress)
+                        .collect(Collectors.toSet());
+        if (taken.size() >= 100) {
+            throw new Refusal(403, "resource_limit_exceeded", "too many servers in the network");
+        }
+        String first = Documents.text(network, "ip_range").replaceFirst("0/.*", "");
+        server.network = network;
+        server.privateAddress =
+                IntStream.range(2, 255)
+                        .mapToObj(last -> first + last)
+                        .filter(each -> !taken.contains(each))
+                        .findFirst()
+                        .orElseThrow();
+    }
+
+    void act(FakeServer server, String action, Map<?, ?> asked, Instant now) {
+        if (server.isLocked(now)) {
+            throw new Refusal(423, "locked", "the server is locked by another action");
+        }
+        Instant later = now.plus(delay);
+        switch (action) {
+            case "poweron" -> {
+                server.hangs = false;
+                server.restarts++;
+                server.change("starting", "running", later);
+            }
+            case "poweroff" -> server.change("stopping", "off", later);
+            case "shutdown" -> {
+                if (!server.hangs) {
+                    server.change("stopping", "off", later);
+                }
+            }
+            case "change_type" -> {
+                if (!server.status(now).equals("off")) {
+                    throw new Refusal(422, "server_not_stopped", "the server must be stopped");
+                }
+                Map<String, @Nullable Object> type =
+                        Offers.require(
+                                Offers.TYPES, Documents.text(asked, "server_type"), "server_type");
+                Refusal.unless(
+                        asked.get("upgrade_disk") instanceof Boolean
+                                && Objects.equals(
+                                        type.get("architecture"), server.type.get("architecture")),
+                        "server_type");
+                requireOffered(type, server);
+                server.type = type;
+                server.change("migrating", "off", later);
+            }
+            default -> throw Refusal.notFound("action " + action);
+        }
+    }
+
+    /// A firewall does not filter the private network.
+    CloudGuest guest(FakeServer server, Instant now) {
+        Map<?, ?> network = Documents.object(server.network);
+        String range = Documents.text(network, "ip_range");
+        var inbound = new ArrayList<>(shared.openings(server.labels));
+        inbound.add(new CloudGuest.Opening("all", 0, 0, List.of(range)));
+        List<String> keys =
+                Documents.list(server.asked, "ssh_keys").stream()
+                        .map(key -> Documents.text(shared.require("ssh_keys", key), "public_key"))
+                        .toList();
+        return new CloudGuest(
+                Long.toString(server.id),
+                server.status(now).matches("running|stopping"),
+                server.restarts,
+                Long.parseLong(Documents.text(server.type, "memory")) << 30,
+                new CloudGuest.Seed(
+                        server.name(), "root", keys, Documents.text(server.asked, "user_data"), 0),
+                new CloudGuest.Addresses(
+                        "hetzner-" + network.get("id"),
+                        range,
+                        range,
+                        server.privateAddress,
+                        server.publicAddress),
+                inbound,
+                List.of(CloudGuest.Opening.EVERYTHING));
+    }
+}

@@ -1,0 +1,5 @@
+/// A fake of Hetzner Cloud's API.
+@NullMarked
+package belt.provider.hetzner.testkit;
+
+import org.jspecify.annotations.NullMarked;
