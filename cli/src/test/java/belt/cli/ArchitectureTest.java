@@ -160,6 +160,7 @@ class ArchitectureTest extends ArchitectureContract {
                     "findService",
                     "serviceDocument",
                     "placement",
+                    "balance",
                     "overview",
                     "report",
                     "history",

@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.client.balance.BalanceSummary;
 import belt.client.link.Patience;
 import belt.client.link.Route;
 import belt.core.BeltException;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -580,8 +582,20 @@ public final class ClusterClient implements AutoCloseable {
     /// @param services ids; all if empty
     /// @throws BeltException.NotFound if the leader is of a version that cannot tell
     public BalanceSummary balance(List<String> services) {
-        return BalanceSummary.of(
-                object(get("/belt/v1/balance?services=" + word(String.join(",", services)))));
+        JsonObject balance =
+                object(get("/belt/v1/balance?services=" + word(String.join(",", services))));
+        return new BalanceSummary(
+                balance.objects("Moves").stream()
+                        .map(each ->
+                                new BalanceSummary.Move(
+                                        each.text("TaskID"),
+                                        each.text("Service"),
+                                        each.number("Slot"),
+                                        each.text("From"),
+                                        each.text("To"),
+                                        each.text("NodeID")))
+                        .toList(),
+                new TreeMap<>(balance.textMap("Fixed")));
     }
 
     /// Has some tasks replaced by the rules of their service's updates.

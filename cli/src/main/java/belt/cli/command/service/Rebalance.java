@@ -6,9 +6,9 @@ import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
-import belt.client.BalanceSummary;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
+import belt.client.balance.BalanceSummary;
 import belt.core.BeltException;
 import belt.core.Words;
 import belt.operations.api.Apis;
@@ -67,7 +67,7 @@ final class Rebalance implements Command {
                         move ->
                                 PlannedChange.update(
                                         "task",
-                                        move.name(),
+                                        move.service() + "." + move.slot(),
                                         move.from()
                                                 + " → "
                                                 + move.to()

@@ -51,7 +51,7 @@ record Settings(
                     ProviderOption.of(ProviderOptions.USER_DATA, "file with a cloud-init document"),
                     ProviderOption.of(
                                     "dollars-per-euro",
-                                    "converts prices, which belt counts in dollars")
+                                    "converts prices to dollars, in which all costs are counted")
                             .usually("1.20"));
 
     static Settings read(ProviderOptions options) {
