@@ -65,6 +65,7 @@
 
     <version.archunit>1.5.0</version.archunit>
     <version.assertj>3.27.6</version.assertj>
+    <version.acme4j>4.0.0</version.acme4j>
     <version.aws>2.52.0</version.aws>
     <version.bouncycastle>1.83</version.bouncycastle>
     <version.digitalocean>2.17</version.digitalocean>
@@ -163,6 +164,7 @@
       <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId><version>${version.jline}</version></dependency>
       <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId><version>${version.conscrypt}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${version.bouncycastle}</version></dependency>
+      <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId><version>${version.acme4j}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>${version.aws}</version><type>pom</type><scope>import</scope></dependency>
       <dependency>
         <groupId>com.myjeeva.digitalocean</groupId>
@@ -291,7 +293,7 @@
                 <failOnBlacklist>true</failOnBlacklist>
                 <!-- the one spelling first, then those that poms have -->
                 <licenseMerges>
-                  <licenseMerge>Apache-2.0|Apache 2|Apache 2.0|Apache License 2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0|Apache License, version 2.0|The Apache License, version 2.0</licenseMerge>
+                  <licenseMerge>Apache-2.0|Apache 2|Apache License Version 2.0|Apache 2.0|Apache License 2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0|Apache License, version 2.0|The Apache License, version 2.0</licenseMerge>
                   <licenseMerge>MIT|MIT License|The MIT License|The MIT License (MIT)|MIT-0</licenseMerge>
                   <licenseMerge>BSD|The BSD License|BSD-3-Clause|BSD 3-Clause License|Revised BSD|BSD 3-Clause|New BSD License</licenseMerge>
                   <licenseMerge>EPL-2.0|Eclipse Public License v2.0|Eclipse Public License - Version 2.0|Eclipse Public License - v 2.0</licenseMerge>

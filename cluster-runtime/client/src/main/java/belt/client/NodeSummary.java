@@ -85,6 +85,11 @@ public record NodeSummary(
         return document.has("Description", "BeltMTU");
     }
 
+    /// Whether its beltd serves routes when it leads.
+    public boolean knowsRoutes() {
+        return document.flag("Description", "BeltRoutes");
+    }
+
     /// The spec, for changes that are sent back.
     public JsonObject spec() {
         return document.object("Spec");

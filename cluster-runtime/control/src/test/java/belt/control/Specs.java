@@ -126,6 +126,16 @@ public final class Specs {
         return withFeatures(node, List.of(), NodeDescription.FILES, NodeDescription.OPERATORS);
     }
 
+    /// The node with a beltd that serves routes.
+    public static Node withHttps(Node node) {
+        return withFeatures(
+                node,
+                List.of(),
+                NodeDescription.FILES,
+                NodeDescription.NETWORKS,
+                NodeDescription.HTTPS);
+    }
+
     /// The service on networks.
     public static ServiceSpec on(ServiceSpec spec, String... networks) {
         return withTask(

@@ -27,7 +27,14 @@ class ArchitectureTest extends ArchitectureContract {
                     entry("belt.pki..", List.of("org.bouncycastle..")),
                     entry("belt.api..", List.of("belt.model..")),
                     entry("belt.transport..", List.of("belt.pki..", "io.netty..")),
-                    entry("belt.control..", and(STATE, "belt.net..", "belt.api..", "belt.pki..")),
+                    entry(
+                            "belt.control..",
+                            and(
+                                    STATE,
+                                    "belt.net..",
+                                    "belt.api..",
+                                    "belt.pki..",
+                                    "org.shredzone.acme4j..")),
                     entry(
                             "belt.overlay..",
                             List.of(
@@ -85,6 +92,7 @@ class ArchitectureTest extends ArchitectureContract {
         owner("belt.transport..", "io.netty..");
         owner("belt.engine..", "com.github.dockerjava..");
         owner("belt.pki..", "org.bouncycastle..");
+        owner("belt.control.https.acme..", "org.shredzone.acme4j..");
         owner("belt.linux..", "java.lang.foreign..");
     }
 

@@ -65,6 +65,9 @@ public record ContainerSpec(
         String isolation,
         long oomScoreAdj,
         Privileges privileges) {
+    /// The label of a plain process that is still starting until it listens on the TCP port in the label's value.
+    public static final String AWAIT_PORT = "belt.await-port";
+
     public ContainerSpec {
         labels = Map.copyOf(labels);
         command = List.copyOf(command);

@@ -61,6 +61,9 @@ public record NodeDescription(
     /// The node supports clusters of several sites: it sends nothing in the clear to another site.
     public static final String SITES = "sites";
 
+    /// The feature of a beltd that serves routes as the leader, and waits for the port of a starting process.
+    public static final String HTTPS = "https";
+
     public NodeDescription {
         features = List.copyOf(features);
         routes = List.copyOf(routes);
@@ -221,6 +224,10 @@ public record NodeDescription(
     /// Whether its beltd keeps claims on volumes.
     public boolean knowsClaims() {
         return features.contains(CLAIMS);
+    }
+
+    public boolean knowsHttps() {
+        return features.contains(HTTPS);
     }
 
     /// Whether its beltd supports an encrypted log.

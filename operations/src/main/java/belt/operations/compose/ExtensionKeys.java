@@ -27,7 +27,15 @@ final class ExtensionKeys {
                                             part.read(
                                                     text -> Schedule.Overlap.parse(text).word())));
 
-    static final Shape SERVICE = Shape.keys(Map.of("schedule", ExtensionKeys::schedule));
+    static final Shape SERVICE =
+            Shape.keys(
+                    Map.of(
+                            "schedule",
+                            ExtensionKeys::schedule,
+                            "routes",
+                            RouteKeys.ROUTES,
+                            "acme",
+                            RouteKeys.ACME));
 
     private static final Shape BACKUP =
             Shape.keys(

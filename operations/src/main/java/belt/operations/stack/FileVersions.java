@@ -52,8 +52,12 @@ public final class FileVersions {
                                     JsonObject.of(spec.members())
                                             .put(version, "Name")
                                             .put(name, "Labels", LABEL));
-                            services.replaceAll(
-                                    (_, service) -> renamed(service, kind, name, version));
+                            services.replaceAll((_, service) ->
+                                    renamed(
+                                            StackRoutes.renamed(service, kind, name, version),
+                                            kind,
+                                            name,
+                                            version));
                         }
                     });
                     files.put(kind, versions);
@@ -158,6 +162,7 @@ public final class FileVersions {
             Set<String> needed =
                     new HashSet<>(wanted.files().getOrDefault(kind, Map.of()).keySet());
             specs.forEach(spec -> names(spec, kind).forEach(needed::add));
+            specs.forEach(spec -> StackRoutes.files(spec, kind).forEach(needed::add));
             for (SharedFile file : live.of(wanted.name()).files().getOrDefault(kind, List.of())) {
                 // a name that the file gives may be what other stacks call external
                 boolean own =

@@ -35,6 +35,7 @@ record ServiceForm(String stack, String key, JsonObject service, Compose compose
         JsonObject deploy = service.object("deploy");
         Map<String, String> labels = StackSpec.labelled(stack, deploy.textMap("labels"));
         labels.putAll(ExtensionLabels.of(service));
+        labels.putAll(StackRoutes.labels(this));
         labels.putAll(new StackVolumes(stack, compose).labels(service));
         if (!stack.isEmpty()) {
             labels.put(StackSpec.IMAGE_LABEL, service.text("image"));

@@ -9,6 +9,7 @@ import belt.client.SharedFile.Kind;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.operations.file.FileProblem;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -103,14 +104,17 @@ public final class StackChecks {
 
     static void published(StackSpec wanted, LiveStack live, StackPlan.Leftovers leftovers) {
         var taken = new HashMap<String, String>();
+        var others = new ArrayList<ServiceSummary>();
         for (ServiceSummary service : live.services()) {
             boolean gone =
                     LiveStack.belongs(service.labels(), wanted.name())
                             && leftovers != StackPlan.Leftovers.KEEP;
             if (!wanted.services().containsKey(service.name()) && !gone) {
                 ports(service.spec()).forEach(port -> taken.put(port, service.name()));
+                others.add(service);
             }
         }
+        StackRoutes.check(wanted, others);
         wanted.services()
                 .forEach((name, spec) -> {
                     for (String port : ports(spec)) {

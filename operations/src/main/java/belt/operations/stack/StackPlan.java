@@ -192,7 +192,7 @@ public record StackPlan(String stack, List<StackStep> steps) {
         return new StackStep.RepeatFile(file, Reconciler.marked(spec, file.labels()), relabelled);
     }
 
-    /// A port moves in two steps: the service that releases it is changed before the one that gets it.
+    /// A port or a route moves in two steps: the service that releases it is changed before the one that gets it.
     private static List<StackStep> services(StackSpec wanted, LiveStack live, Leftovers leftovers) {
         Map<String, String> networks =
                 live.networks().stream()
@@ -228,7 +228,12 @@ public record StackPlan(String stack, List<StackStep> steps) {
                                             name,
                                             marked(spec, leftovers),
                                             differences));
-                    if (!StackChecks.ports(spec).containsAll(StackChecks.ports(before.spec()))) {
+                    List<String> had = StackRoutes.places(before.spec());
+                    List<String> has = StackRoutes.places(spec);
+                    if (!has.containsAll(had)) {
+                        first.add(had.containsAll(has) ? 0 : first.size(), name);
+                    } else if (!StackChecks.ports(spec)
+                            .containsAll(StackChecks.ports(before.spec()))) {
                         first.add(name);
                     }
                 });

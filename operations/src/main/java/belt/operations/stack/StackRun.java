@@ -6,6 +6,7 @@ import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Secret;
+import belt.core.route.Route;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.invocation.Invocation;
@@ -44,6 +45,9 @@ public final class StackRun {
 
     /// @throws BeltException.InvalidInput if a secret has other content in the cluster, or the cluster refuses an object
     public void run(StackPlan plan) throws InterruptedException {
+        if (plan.specs().stream().anyMatch(spec -> Route.anyIn(spec.textMap("Labels")))) {
+            StackRoutes.requireManagers(manager().client().nodes());
+        }
         var made = new ArrayDeque<Runnable>();
         try {
             // first those that may be refused for their content

@@ -7,6 +7,7 @@ import belt.client.SharedFile.Kind;
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.Words;
+import belt.core.route.ProxyLabels;
 import belt.core.yaml.YamlProblem;
 import belt.operations.file.Compose;
 import belt.operations.file.FileProblem;
@@ -185,6 +186,10 @@ public record StackSpec(
                                                 EVERY_ADDRESS.contains(port.text("host_ip")))
                                         .map(StackSpec::port)
                                         .toList()));
+        services.values().stream()
+                .map(StackRoutes::ports)
+                .filter(each -> !each.isEmpty())
+                .forEach(each -> ports.put(ProxyLabels.SERVICE, each));
         return ports;
     }
 

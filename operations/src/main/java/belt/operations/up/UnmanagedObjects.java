@@ -1,6 +1,7 @@
 package belt.operations.up;
 
 import belt.core.NaturalOrder;
+import belt.core.route.ProxyLabels;
 import belt.operations.clusterfile.ClusterFile;
 import belt.operations.plan.PlannedChange;
 import java.util.ArrayList;
@@ -38,7 +39,9 @@ public final class UnmanagedObjects {
         new TreeMap<>(currentState.services())
                 .forEach((name, service) -> {
                     ClusterFile.Service spec = specified.get(name);
-                    if (spec == null && !service.ours()) {
+                    if (spec == null
+                            && !service.ours()
+                            && !ProxyLabels.isProxy(service.live().labels())) {
                         kept.add(PlannedChange.keep("service", name, FOREIGN));
                     } else if (spec != null) {
                         List<String> words = ServiceMarks.merged(service.live(), spec).foreign();

@@ -9,10 +9,14 @@ import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.Words;
+import belt.core.route.Route;
 import belt.operations.invocation.Risks;
+import belt.operations.route.RouteState;
+import belt.operations.route.RouteStates;
 import belt.operations.service.JobRun;
 import belt.operations.state.StateProblem;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,10 +45,12 @@ public final class Explainer {
     private static final int MAX_TASKS = 100;
 
     private final ClusterClient client;
+    private final InstantSource clock;
     private final List<ServiceSummary> services;
     private final List<NodeSummary> nodes;
 
-    public Explainer(ClusterClient client) {
+    public Explainer(ClusterClient client, InstantSource clock) {
+        this.clock = clock;
         this.client = client;
         this.services = client.services();
         this.nodes = client.nodes();
@@ -62,6 +68,7 @@ public final class Explainer {
                                 .findFirst()
                                 .map(this::node))
                 .or(() -> findInSlot(name).map(this::task))
+                .or(() -> findRouted(name).map(this::service))
                 .or(() -> client.findService(name).map(this::service))
                 .or(() -> found(() -> client.requireTask(name)).map(this::task))
                 .or(() -> found(() -> client.requireNode(name)).map(this::node))
@@ -113,6 +120,17 @@ public final class Explainer {
         return services.stream()
                 .filter(each -> each.name().equals(nameOrId) || each.id().equals(nameOrId))
                 .findFirst();
+    }
+
+    /// The service of a host name; of several the one nearest to the root.
+    private Optional<ServiceSummary> findRouted(String host) {
+        return services.stream()
+                .flatMap(service ->
+                        Route.find(service.labels()).stream()
+                                .filter(route -> route.host().equalsIgnoreCase(host))
+                                .map(route -> Map.entry(route.path(), service)))
+                .min(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue);
     }
 
     private Optional<TaskSummary> findInSlot(String name) {
@@ -175,7 +193,28 @@ public final class Explainer {
                                 + " of "
                                 + Words.count(Math.toIntExact(service.desired()), "task")
                                 + (service.desired() == 1 ? " runs" : " run");
-        return ofTasks("service", service.name(), state, service, tasks);
+        return withRoutes(ofTasks("service", service.name(), state, service, tasks), service);
+    }
+
+    private Explanation withRoutes(Explanation why, ServiceSummary service) {
+        List<RouteState> troubled =
+                RouteStates.of(client, List.of(service), clock.instant()).stream()
+                        .filter(each -> !each.problem().isEmpty())
+                        .toList();
+        return new Explanation(
+                why.kind(),
+                why.name(),
+                why.state(),
+                Stream.concat(
+                                why.reasons().stream(),
+                                troubled.stream().map(RouteState::problem).distinct())
+                        .toList(),
+                why.nodes(),
+                troubled.stream()
+                        .map(RouteState::next)
+                        .filter(next -> !next.isEmpty() && why.reasons().isEmpty())
+                        .findFirst()
+                        .orElse(why.next()));
     }
 
     private Explanation task(TaskSummary task) {

@@ -16,6 +16,7 @@ import belt.operations.dashboard.BoardFeed;
 import belt.operations.why.Details;
 import belt.operations.why.Explainer;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneId;
 
 /// `belt dashboard`.
@@ -52,7 +53,7 @@ final class Dashboard implements Command {
                     WebDashboard server =
                             WebDashboard.start(
                                     feed::newerThan,
-                                    (node, word) -> details(apis, node, word),
+                                    (node, word) -> details(apis, call.io().clock(), node, word),
                                     port)) {
                 call.out().answer(Result.of("endpoint", server.address()), server.address());
                 call.out().say("Ctrl-C ends it");
@@ -75,9 +76,9 @@ final class Dashboard implements Command {
         return Exit.DONE;
     }
 
-    private static Details details(Apis apis, boolean node, String word)
+    private static Details details(Apis apis, InstantSource clock, boolean node, String word)
             throws InterruptedException {
-        var explainer = new Explainer(apis.manager().client());
+        var explainer = new Explainer(apis.manager().client(), clock);
         return node ? explainer.nodeDetails(word) : explainer.serviceDetails(word);
     }
 

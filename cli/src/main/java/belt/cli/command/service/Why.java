@@ -30,12 +30,17 @@ final class Why implements Command {
                 .example(
                         "belt why node3",
                         "why it is down, and which waiting tasks do not fit on it")
+                .example(
+                        "belt why shop.example.com",
+                        "the service of a route, and why its certificate is missing")
                 .unrecorded();
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
-        Explanation why = new Explainer(call.apis().manager().client()).explain(call.argument(0));
+        Explanation why =
+                new Explainer(call.apis().manager().client(), call.io().clock())
+                        .explain(call.argument(0));
         if (call.out().structured()) {
             call.out().one(view(), why);
         } else {

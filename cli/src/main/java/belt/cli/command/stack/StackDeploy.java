@@ -8,6 +8,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.command.service.ConvergenceDisplay;
+import belt.cli.command.service.RouteReport;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.core.Secret;
@@ -103,6 +104,9 @@ final class StackDeploy implements Command {
             call.out().expectResults();
         } else if (!plan.changes()) {
             call.out().line("nothing to do");
+        }
+        if (!call.has(detach)) {
+            RouteReport.show(call, apis, wanted.services().keySet());
         }
         call.out().next("belt stack services " + wanted.name());
     }

@@ -2,6 +2,7 @@ package belt.cli.command.up;
 
 import belt.cli.command.Call;
 import belt.cli.command.node.NodeTable;
+import belt.cli.command.service.RouteReport;
 import belt.cli.command.service.TaskTable;
 import belt.client.ClusterClient;
 import belt.operations.api.Apis;
@@ -46,6 +47,7 @@ final class UpSummary {
                                             .toList(),
                                     answers));
             PortReport.show(call, answers);
+            RouteReport.show(call, apis, names);
             return;
         }
         call.out().list(NodeTable.view(""), manager.nodes());
@@ -62,6 +64,7 @@ final class UpSummary {
         }
         call.out().line("");
         PortReport.show(call, PublishedPorts.ask(clusterContext, compose.published(), machines));
+        RouteReport.show(call, apis, compose.allServices());
         call.out().next("belt service ls");
     }
 

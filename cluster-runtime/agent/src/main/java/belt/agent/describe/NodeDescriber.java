@@ -37,6 +37,7 @@ public final class NodeDescriber {
                     NodeDescription.RAFT_KEY,
                     NodeDescription.OPERATORS,
                     NodeDescription.HISTORY,
+                    NodeDescription.HTTPS,
                     NodeDescription.CLAIMS,
                     NodeDescription.SITES);
 
@@ -50,6 +51,7 @@ public final class NodeDescriber {
                     NodeDescription.ENCRYPTION,
                     NodeDescription.OPERATORS,
                     NodeDescription.HISTORY,
+                    NodeDescription.HTTPS,
                     NodeDescription.CLAIMS,
                     NodeDescription.SITES);
 

@@ -85,6 +85,7 @@ final class ExecController implements Controller, ExecWatch.Watched {
             Deadline.in(POLL_INTERVAL).pause(POLL_INTERVAL);
         }
         watch.watch(this);
+        AwaitedPort.await(work, folder);
         return observe(0);
     }
 

@@ -112,6 +112,10 @@ public final class FileOps {
     public void remove(String id) {
         StoredFile file =
                 store.read(view -> view.file(id)).orElseThrow(() -> SwarmTexts.fileNotFound(id));
+        List<String> routed = store.read(view -> RouteChecks.usersOf(view, file));
+        if (!routed.isEmpty()) {
+            throw SwarmTexts.fileInUse(file, routed);
+        }
         while (commit.of(new Action.RemoveFile(id)) instanceof TxResult.Conflict) {
             List<String> users =
                     store.read(view ->

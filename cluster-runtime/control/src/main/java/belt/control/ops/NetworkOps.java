@@ -2,6 +2,7 @@ package belt.control.ops;
 
 import belt.control.allocator.IngressNetwork;
 import belt.control.allocator.NetworkAllocator;
+import belt.core.Deadline;
 import belt.core.RandomId;
 import belt.model.AttachedContainer;
 import belt.model.Cluster;
@@ -15,6 +16,7 @@ import belt.store.Proposer;
 import belt.store.Store;
 import belt.store.TxResult;
 import belt.store.View;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +25,9 @@ import java.util.Set;
 public final class NetworkOps {
     /// Networks that exist on every node.
     private static final Set<String> PREDEFINED = Set.of("bridge", "host", "none");
+
+    private static final Duration PROXY_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final Store store;
     private final Commit commit;
@@ -86,11 +91,30 @@ public final class NetworkOps {
         Network network =
                 store.read(view -> view.network(id))
                         .orElseThrow(() -> SwarmTexts.networkNotFound(id));
+        awaitProxy(network);
         while (commit.of(new Action.RemoveNetwork(id)) instanceof TxResult.Conflict) {
             Optional<NetworkUse> use = store.read(view -> NetworkUse.of(view, network));
             if (use.isPresent()) {
                 throw SwarmTexts.networkInUse(network, use.get());
             }
+        }
+    }
+
+    /// `docker stack rm` removes a network right after its services, and tries only once.
+    private void awaitProxy(Network network) {
+        try {
+            Deadline.in(PROXY_TIMEOUT)
+                    .await(
+                            POLL_INTERVAL,
+                            () ->
+                                    store.read(view ->
+                                            NetworkUse.of(view, network)
+                                                    .filter(use ->
+                                                            RouteChecks.isLeftByProxy(
+                                                                    view, network, use))
+                                                    .isEmpty()));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -3,6 +3,7 @@ package belt.control.ops;
 import belt.control.orchestrator.SpecRules;
 import belt.control.update.UpdateTexts;
 import belt.core.RandomId;
+import belt.core.route.Route;
 import belt.model.Meta;
 import belt.model.Service;
 import belt.model.ServiceId;
@@ -29,6 +30,9 @@ public final class ServiceOps {
     private final PortChoice ports;
     private final TaskCapacity capacity;
     private final InstantSource clock;
+
+    /// Held while a service with routes is stored: the log does not know that two of them can conflict.
+    private final Object routes = new Object();
 
     /// With the capacity of this process.
     public ServiceOps(Store store, Proposer proposer, PortChoice ports, InstantSource clock) {
@@ -196,6 +200,19 @@ public final class ServiceOps {
     /// @return false if the name was taken, or the version has changed in the meantime
     /// @throws belt.core.BeltException if a secret, config or network was removed in the meantime
     private boolean isStored(Service service, long version) {
+        if (!Route.anyIn(service.spec().labels())) {
+            return isCommitted(service, version);
+        }
+        synchronized (routes) {
+            store.read(view -> {
+                RouteChecks.check(view, service.id(), service.spec());
+                return true;
+            });
+            return isCommitted(service, version);
+        }
+    }
+
+    private boolean isCommitted(Service service, long version) {
         boolean stored =
                 commit.of(store.read(view -> storing(view, service, version)))
                         instanceof TxResult.Committed;
@@ -216,6 +233,7 @@ public final class ServiceOps {
     private static void checkReferences(View view, ServiceId id, ServiceSpec spec) {
         FileReferences.check(view, spec);
         NetworkReferences.check(view, id, spec);
+        RouteChecks.check(view, id, spec);
         if (spec.hasClaims()) {
             ClaimOps.requireManagers(view);
         }

@@ -32,6 +32,10 @@ public enum ControlProblem implements ProblemCode {
     FILES_TOO_LARGE(
             "control.files-too-large",
             "Remove unused secrets and configs, or give the managers more memory: belt manager upgrade --size"),
+    BAD_ROUTE("control.bad-route", "Change the route that the message names"),
+    ROUTE_TAKEN(
+            "control.route-taken",
+            "Choose another host name or path, or take the route out of the service that has it"),
     NO_CLUSTER("control.no-cluster", "Make a cluster first: belt docker swarm init"),
     BAD_CONSTRAINT(
             "control.bad-constraint",

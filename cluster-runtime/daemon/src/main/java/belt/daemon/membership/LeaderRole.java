@@ -6,6 +6,7 @@ import belt.control.dispatcher.Dispatcher;
 import belt.control.dispatcher.DispatcherSettings;
 import belt.control.dispatcher.LogBroker;
 import belt.control.dispatcher.ManagerDirectory;
+import belt.control.https.Https;
 import belt.control.ops.NodeAttachments;
 import belt.control.push.InfluxPush;
 import belt.control.roles.RaftMembership;
@@ -26,6 +27,7 @@ public final class LeaderRole implements AutoCloseable {
     private final RaftMembership membership;
     private final NodeAttachments attachments;
     private final InfluxPush push;
+    private final Https https;
 
     public LeaderRole(
             Store store,
@@ -41,6 +43,7 @@ public final class LeaderRole implements AutoCloseable {
         this.attachments = new NodeAttachments(store, proposer);
         this.roles = new Roles(store, proposer, membership, self);
         this.push = new InfluxPush(store, clock);
+        this.https = new Https(store, proposer, clock);
     }
 
     public void start() {
@@ -48,6 +51,7 @@ public final class LeaderRole implements AutoCloseable {
         loops.start();
         roles.start();
         push.start();
+        https.start();
     }
 
     public Dispatcher dispatcher() {
@@ -94,6 +98,7 @@ public final class LeaderRole implements AutoCloseable {
 
     @Override
     public void close() {
+        https.close();
         push.close();
         roles.close();
         loops.close();

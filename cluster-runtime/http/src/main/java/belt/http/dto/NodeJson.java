@@ -98,6 +98,9 @@ public final class NodeJson {
         if (description.knowsSites()) {
             o.number("BeltMTU", description.mtu());
         }
+        if (description.knowsHttps()) {
+            o.flag("BeltRoutes", true);
+        }
         o.object(
                 "TLSInfo",
                 t -> {

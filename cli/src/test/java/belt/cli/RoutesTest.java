@@ -1,0 +1,87 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.client.ServiceSummary;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Routes of a compose file, in a real cluster whose tasks are not.
+class RoutesTest {
+    @TempDir private Path folder;
+    private ServedWorld world;
+    private BeltRun run;
+
+    @BeforeEach
+    void begin() throws IOException {
+        world = ServedWorld.in(folder, 1);
+        run = world.run();
+    }
+
+    @AfterEach
+    void end() {
+        world.close();
+    }
+
+    /// @param routes of the services `a`, `b` and so on
+    private void deploy(int exit, String stack, String... routes) throws IOException {
+        var file = new StringBuilder("services:\n");
+        for (int i = 0; i < routes.length; i++) {
+            file.append(
+                    "  %c: {image: hello, deploy: {update_config: {monitor: 1ms}}, x-belt: {routes: [%s]}}\n"
+                            .formatted('a' + i, routes[i]));
+        }
+        Files.writeString(folder.resolve("compose.yaml"), file);
+        run.belt(exit, "stack", "deploy", "--resolve-image", "never", stack);
+    }
+
+    private List<String> services() {
+        return world.served().nodes().api().services().stream().map(ServiceSummary::name).toList();
+    }
+
+    @Test
+    void aWrongRouteChangesNothing() throws IOException {
+        Map<String, String> wrong =
+                Map.of(
+                        "\"a.test\\n  bind :22\"", "not a host name",
+                        "\"a.test }\"", "not a host name",
+                        "\"*.a.test\"", "a wildcard",
+                        "{host: a.test, path: \"/a b\"}", "not a path",
+                        "{host: a.test, port: 70000}", "not a port",
+                        "{path: /a}", "host",
+                        "{host: a.test, certificate: nowhere}", "not defined below secrets",
+                        "a.test, A.test/", "a.test/ has two routes");
+        for (Map.Entry<String, String> each : wrong.entrySet()) {
+            deploy(2, "shop", each.getKey());
+            assertThat(run.err).contains("compose.yaml:2:", each.getValue());
+        }
+        deploy(2, "shop", "a.test/api", "{host: a.test, path: /api/}");
+        assertThat(run.err).contains("service b: a.test/api leads to shop_a already");
+        assertThat(services()).isEmpty();
+    }
+
+    @Test
+    void aDeploymentEndsWithItsUrlsAndWhySaysWhatIsMissing() throws IOException {
+        String plain = "{host: a.test, path: /api, https: false}";
+        deploy(0, "shop", "b.test", plain);
+        assertThat(run.out)
+                .contains("shop_b is served at http://a.test/api")
+                .doesNotContain("https://");
+        assertThat(run.err).contains("b.test has no certificate: no public CA", "belt why shop_a");
+        run.belt(0, "why", "b.test");
+        assertThat(run.out).contains("shop_a: 1 of 1 task runs", "b.test has no certificate");
+
+        deploy(2, "other", "b.test");
+        assertThat(run.err).contains("b.test/ leads to shop_a already");
+
+        deploy(0, "shop", plain, "");
+        assertThat(run.out).contains("shop_a is served at http://a.test/api");
+    }
+}

@@ -1,0 +1,139 @@
+package belt.control.https;
+
+import belt.core.Backoff;
+import belt.core.Deadline;
+import belt.core.route.ProxyLabels;
+import belt.core.route.Route;
+import belt.model.Service;
+import belt.model.StoredFile;
+import belt.store.Change;
+import belt.store.Proposer;
+import belt.store.Store;
+import belt.store.Watch;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Serves the cluster's routes. Runs on the leader only. The proxy and the orders have a thread each, so that a slow CA delays no route.
+public final class Https implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Https.class);
+
+    /// The clock may be set meanwhile.
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(10);
+
+    private final Store store;
+    private final Proposer proposer;
+    private final InstantSource clock;
+    private final List<Thread> threads = new ArrayList<>();
+
+    public Https(Store store, Proposer proposer, InstantSource clock) {
+        this.store = store;
+        this.proposer = proposer;
+        this.clock = clock;
+    }
+
+    public void start() {
+        threads.add(
+                Thread.ofVirtual()
+                        .name("proxy")
+                        .start(() -> work(() -> new ProxyKeeper(store, proposer, clock))));
+        threads.add(
+                Thread.ofVirtual()
+                        .name("certificates")
+                        .start(() ->
+                                work(() ->
+                                        new Orders(
+                                                store, proposer, clock, NameCheck::findProblem))));
+    }
+
+    private void work(Supplier<Duty> make) {
+        try (Watch watch =
+                store.watch(
+                        _ -> {},
+                        Change.OfService.class,
+                        Change.OfFile.class,
+                        Change.OfNode.class)) {
+            while (!isNeeded()) {
+                if (!awaitChange(watch, clock.instant().plus(MAX_PAUSE), false)) {
+                    return;
+                }
+            }
+            repeat(make.get(), watch);
+        } catch (InterruptedException _) {
+            LOG.debug("stopped serving routes");
+        }
+    }
+
+    private boolean isNeeded() {
+        return store.read(view ->
+                view.services().stream().anyMatch(Https::matters)
+                        || view.files().stream().anyMatch(Https::matters));
+    }
+
+    private void repeat(Duty duty, Watch watch) throws InterruptedException {
+        var backoff = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+        Instant due;
+        do {
+            try {
+                due = duty.run().orElse(Instant.MAX);
+                backoff.reset();
+            } catch (RuntimeException e) {
+                if (Thread.interrupted()) {
+                    throw new InterruptedException();
+                }
+                LOG.warn("cannot serve all routes yet: {}", e.toString());
+                // its own writes must not make it try again at once
+                Duration pause = backoff.next();
+                Deadline.in(pause).pause(pause);
+                due = clock.instant();
+            }
+        } while (awaitChange(watch, due, true));
+    }
+
+    /// @return false once the watch is closed
+    private boolean awaitChange(Watch watch, Instant due, boolean nodes)
+            throws InterruptedException {
+        Instant latest = clock.instant().plus(MAX_PAUSE);
+        Deadline deadline =
+                Deadline.in(Duration.between(clock.instant(), due.isBefore(latest) ? due : latest));
+        while (true) {
+            List<Change> changes = watch.next(deadline.left());
+            if (changes == null
+                    || deadline.passed()
+                    || changes.stream().anyMatch(change -> matters(change, nodes))) {
+                return changes != null;
+            }
+        }
+    }
+
+    private static boolean matters(Change change, boolean nodes) {
+        return switch (change) {
+            case Change.OfService(var before, var after) -> matters(before) || matters(after);
+            case Change.OfFile(var before, var after) -> matters(before) || matters(after);
+            case Change.OfNode(var before, var after) -> nodes && ProxySpec.matters(before, after);
+            default -> true;
+        };
+    }
+
+    private static boolean matters(@Nullable Service service) {
+        return service != null
+                && (Route.anyIn(service.spec().labels())
+                        || ProxyLabels.isProxy(service.spec().labels()));
+    }
+
+    private static boolean matters(@Nullable StoredFile file) {
+        return file != null && file.labels().containsKey(ProxyLabels.PART);
+    }
+
+    /// Ends the work. What a thread still proposes is conditional on what it has read.
+    @Override
+    public void close() {
+        threads.forEach(Thread::interrupt);
+    }
+}

@@ -1,0 +1,55 @@
+package belt.control.https;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+
+/// Asks for a challenge as a CA would, before the CA is asked: it allows only a few failures an hour.
+final class NameCheck {
+    private static final String TOKEN = "belt-check";
+    private static final int TIMEOUT_MILLIS = 3000;
+
+    private NameCheck() {}
+
+    /// Empty too where the leader cannot tell: many nodes do not reach their own public address, and a CA follows redirects.
+    static Optional<String> findProblem(String host, String thumbprint) {
+        try {
+            var url = URI.create("http://" + host + ProxyConfig.CHALLENGES + TOKEN).toURL();
+            var request = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
+            try {
+                return ask(request, (TOKEN + "." + thumbprint).getBytes(StandardCharsets.US_ASCII))
+                        ? Optional.empty()
+                        : Optional.of(
+                                "the name leads to "
+                                        + InetAddress.getByName(host).getHostAddress()
+                                        + ", where another server answers at port 80: let it lead to nodes of the cluster");
+            } finally {
+                request.disconnect();
+            }
+        } catch (UnknownHostException _) {
+            return Optional.of(
+                    "the name has no address in the DNS: let it lead to nodes of the cluster");
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean ask(HttpURLConnection request, byte[] expected) throws IOException {
+        request.setConnectTimeout(TIMEOUT_MILLIS);
+        request.setReadTimeout(TIMEOUT_MILLIS);
+        request.setInstanceFollowRedirects(false);
+        request.setRequestProperty("Connection", "close");
+        int status = request.getResponseCode();
+        return status / 100 == 3
+                || (status == HttpURLConnection.HTTP_OK
+                        && Arrays.equals(
+                                request.getInputStream().readNBytes(expected.length + 1),
+                                expected));
+    }
+}

@@ -1,0 +1,156 @@
+package belt.control.https;
+
+import belt.control.allocator.PortAllocator;
+import belt.control.ops.RouteChecks;
+import belt.control.ops.ServiceOps;
+import belt.core.BeltException;
+import belt.core.Secret;
+import belt.core.route.ProxyLabels;
+import belt.model.FileKind;
+import belt.model.FileReference;
+import belt.model.Service;
+import belt.model.ServiceSpec;
+import belt.model.StoredFile;
+import belt.store.Proposer;
+import belt.store.Store;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps the proxy's service as the routes and certificates ask for it: there is one while there is a route.
+final class ProxyKeeper implements Duty {
+    private static final Logger LOG = LoggerFactory.getLogger(ProxyKeeper.class);
+
+    /// Each change replaces the proxy's processes, so those that come in a row are taken together.
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(2);
+
+    private final Store store;
+    private final HttpsFiles files;
+    private final ServiceOps services;
+    private final InstantSource clock;
+    private Instant changed = Instant.EPOCH;
+
+    ProxyKeeper(Store store, Proposer proposer, InstantSource clock) {
+        this.store = store;
+        this.files = new HttpsFiles(store, proposer);
+        this.services = new ServiceOps(store, proposer, PortAllocator::choose, clock);
+        this.clock = clock;
+    }
+
+    @Override
+    public Optional<Instant> run() {
+        if (Duration.between(changed, clock.instant()).abs().compareTo(MIN_INTERVAL) < 0) {
+            return Optional.of(changed.plus(MIN_INTERVAL));
+        }
+        RouteTable table = store.read(RouteTable::of);
+        SortedMap<String, RouteTable.Entry> secured = table.secured();
+        if (files.findAccount().isEmpty()
+                && secured.values().stream()
+                        .anyMatch(each ->
+                                !each.isOwn() && !each.acme().refuses(each.route().host()))) {
+            files.createAccount();
+        }
+        copyOwnCertificates(secured.values());
+        List<StoredFile> all = files.list(ProxyLabels.CERTIFICATE);
+        var shown = new TreeMap<String, StoredFile>();
+        secured.forEach((host, entry) ->
+                HttpsFiles.best(all, entry).ifPresent(file -> shown.put(host, file)));
+        Optional<Service> proxy = store.read(ProxySpec::find);
+        if (!table.entries().isEmpty()) {
+            apply(spec(table, shown), proxy);
+        } else if (proxy.isPresent()) {
+            LOG.info("removing the proxy: no service has a route");
+            services.remove(proxy.get().id());
+        }
+        files.list(ProxyLabels.CONFIGURATION).forEach(files::removeUnused);
+        all.stream().filter(file -> !isKept(file, secured.keySet())).forEach(files::removeUnused);
+        return Optional.empty();
+    }
+
+    /// The proxy gets a copy that has been checked, and the operator's secret can go with its stack.
+    private void copyOwnCertificates(Collection<RouteTable.Entry> secured) {
+        List<StoredFile> all = files.list(ProxyLabels.CERTIFICATE);
+        for (RouteTable.Entry entry : secured) {
+            if (entry.isOwn()
+                    && HttpsFiles.best(all, entry)
+                            .filter(file -> HttpsFiles.isFrom(file, entry))
+                            .isEmpty()) {
+                try {
+                    files.putCertificate(
+                            entry,
+                            store.read(view -> RouteChecks.ownCertificate(view, entry.route())));
+                } catch (BeltException.InvalidInput e) {
+                    LOG.warn(
+                            "cannot use the certificate of {}: {}",
+                            entry.route().host(),
+                            e.getMessage());
+                }
+            }
+        }
+    }
+
+    /// A CA limits how often it issues the same certificate, so one outlives its route.
+    private boolean isKept(StoredFile certificate, Set<String> hosts) {
+        return !hosts.contains(certificate.labels().getOrDefault(ProxyLabels.HOST, ""))
+                && certificate.labels().getOrDefault(HttpsFiles.SOURCE, "").startsWith("https:")
+                && HttpsFiles.time(certificate, ProxyLabels.EXPIRES).isAfter(clock.instant());
+    }
+
+    private ServiceSpec spec(RouteTable table, SortedMap<String, StoredFile> certificates) {
+        var names = new TreeMap<String, String>();
+        certificates.forEach((host, file) -> names.put(host, file.name()));
+        boolean ipv6 =
+                store.read(view ->
+                        view.ingress().filter(network -> network.spec().ipv6()).isPresent());
+        var config =
+                new ProxyConfig(
+                        table,
+                        names,
+                        files.findAccount().map(HttpsFiles::thumbprint).orElse(""),
+                        ipv6);
+        return ProxySpec.of(
+                config,
+                certificates.values().stream().map(file -> reference(file, file.name())).toList(),
+                List.of(
+                        configuration(ProxyConfig.FILE, config.text()),
+                        configuration(ProxyConfig.LIST, config.list())),
+                store.read(ProxySpec::placement));
+    }
+
+    private FileReference configuration(String target, String text) {
+        String name = HttpsFiles.name("proxy", target.substring(1), text);
+        return reference(
+                files.put(
+                        FileKind.CONFIG,
+                        name,
+                        ProxyLabels.CONFIGURATION,
+                        Map.of(),
+                        () -> Secret.of(text)),
+                target);
+    }
+
+    private static FileReference reference(StoredFile file, String target) {
+        return new FileReference(file.id(), file.name(), target, "0", "0", 0400);
+    }
+
+    private void apply(ServiceSpec wanted, Optional<Service> proxy) {
+        if (proxy.isEmpty()) {
+            LOG.info("starting the proxy: a service has a route");
+            services.create(wanted);
+            changed = clock.instant();
+        } else if (!ProxySpec.isMet(wanted, proxy.get().spec())) {
+            LOG.info("changing the proxy: routes, certificates or nodes have changed");
+            services.update(proxy.get().id(), proxy.get().meta().version(), wanted);
+            changed = clock.instant();
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package belt.control.https;
+
+import belt.control.constraint.Constraints;
+import belt.core.Constraint;
+import belt.core.route.ProxyLabels;
+import belt.core.route.RouteLabels;
+import belt.model.ContainerSpec;
+import belt.model.EndpointMode;
+import belt.model.EndpointSpec;
+import belt.model.FailureAction;
+import belt.model.FileReference;
+import belt.model.NetworkAttachmentConfig;
+import belt.model.Node;
+import belt.model.Placement;
+import belt.model.PortConfig;
+import belt.model.Protocol;
+import belt.model.PublishMode;
+import belt.model.Resources;
+import belt.model.RestartPolicy;
+import belt.model.Service;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
+import belt.model.TaskRuntime;
+import belt.model.TaskSpec;
+import belt.model.TaskState;
+import belt.model.UpdateConfig;
+import belt.model.UpdateOrder;
+import belt.store.View;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The proxy as a global service of plain processes. A change starts new processes beside the old ones; published ports turn to them
+/// once they listen, and the old ones finish what they have.
+final class ProxySpec {
+    /// The label of its tasks: the thumbprint with which they answer challenges.
+    static final String THUMBPRINT = ProxyLabels.PART + ".thumbprint";
+
+    /// Each task takes an address on every routed network, and two during a change.
+    private static final int MAX_NODES = 16;
+
+    /// For downloads and WebSockets that are open at a change.
+    private static final Duration GRACE = Duration.ofMinutes(5);
+
+    /// The trap lets an installation end although the task is replaced. The package's own daemon is not wanted.
+    private static final String SCRIPT =
+            """
+            trap 'exit 0' USR1
+            has() { command -v "$1" >/dev/null; }
+            install() {
+                if has apt-get; then
+                    export DEBIAN_FRONTEND=noninteractive
+                    get() { apt-get -qy -o DPkg::Lock::Timeout=240 -o Dpkg::Use-Pty=0 --no-install-recommends "$@"; }
+                    dpkg --configure -a
+                    get install haproxy || { get update; get install haproxy; }
+                elif has zypper; then zypper -nq install haproxy
+                elif has dnf; then dnf -qy install haproxy
+                elif has yum; then yum -qy install haproxy
+                elif has apk; then apk add -qU haproxy
+                elif has pacman; then pacman -S --noconfirm --needed haproxy
+                fi && { systemctl disable --now haproxy || update-rc.d haproxy disable; } >/dev/null 2>&1
+            }
+            (flock 9; has haproxy || { echo 'installing haproxy'; install; }) 9>/run/belt-proxy.lock
+            has haproxy || { echo 'haproxy is not on this node, and could not be installed' >&2; exit 1; }
+            exec haproxy -db -f "$BELT_FILES/haproxy.cfg"
+            """;
+
+    private static final UpdateConfig AT_ONCE =
+            new UpdateConfig(
+                    0,
+                    Duration.ZERO,
+                    FailureAction.CONTINUE,
+                    Duration.ofSeconds(1),
+                    0,
+                    UpdateOrder.START_FIRST);
+
+    private ProxySpec() {}
+
+    static ServiceSpec of(
+            ProxyConfig config,
+            List<FileReference> secrets,
+            List<FileReference> configs,
+            Placement placement) {
+        var labels = new HashMap<>(Map.of(ProxyLabels.PART, ProxyLabels.PROXY));
+        List<RouteTable.Entry> entries = config.table().entries();
+        entries.forEach(entry ->
+                labels.computeIfAbsent(
+                        ProxyLabels.SERVES + entry.service().value(),
+                        _ -> RouteLabels.digest(entry.spec().labels())));
+        List<NetworkAttachmentConfig> networks =
+                entries.stream()
+                        .map(RouteTable.Entry::network)
+                        .distinct()
+                        .sorted()
+                        .map(id -> new NetworkAttachmentConfig(id, List.of(), Map.of()))
+                        .toList();
+        List<PortConfig> ports =
+                ProxyLabels.PORTS.stream()
+                        .map(port ->
+                                new PortConfig("", Protocol.TCP, port, port, PublishMode.INGRESS))
+                        .toList();
+        var task =
+                new TaskSpec(
+                        TaskRuntime.EXEC,
+                        process(config.thumbprint(), secrets, configs),
+                        Resources.NONE,
+                        Resources.NONE,
+                        RestartPolicy.DEFAULT,
+                        placement,
+                        null,
+                        networks,
+                        0);
+        return new ServiceSpec(
+                ProxyLabels.SERVICE,
+                labels,
+                task,
+                new ServiceMode.Global(),
+                AT_ONCE,
+                AT_ONCE,
+                new EndpointSpec(EndpointMode.VIP, ports));
+    }
+
+    private static ContainerSpec process(
+            String thumbprint, List<FileReference> secrets, List<FileReference> configs) {
+        return new ContainerSpec(
+                "",
+                Map.of(ContainerSpec.AWAIT_PORT, "80", THUMBPRINT, thumbprint),
+                List.of("sh", "-c", SCRIPT),
+                List.of(),
+                "",
+                List.of(),
+                "",
+                "",
+                List.of(),
+                false,
+                false,
+                false,
+                "SIGUSR1",
+                GRACE,
+                null,
+                List.of(),
+                List.of(),
+                secrets,
+                configs,
+                null,
+                ContainerSpec.Dns.NONE,
+                Map.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                "",
+                0);
+    }
+
+    /// The nodes with the label; without any, all nodes of a small cluster and the managers of a large one. An older beltd would send
+    /// connections to a proxy that does not listen yet, so such a node only passes them on.
+    static Placement placement(View view) {
+        var constraints = new ArrayList<String>();
+        if (view.nodes().stream().anyMatch(ProxySpec::isChosen)) {
+            constraints.add("node.labels." + ProxyLabels.NODE + "==true");
+        } else if (view.nodes().size() > MAX_NODES) {
+            constraints.add("node.role==manager");
+        }
+        List<Constraint> chosen = Constraints.parse(constraints);
+        view.nodes().stream()
+                .filter(node ->
+                        !node.description().knowsHttps() && Constraints.allMatch(chosen, node))
+                .map(node -> "node.id!=" + node.id().value())
+                .sorted()
+                .forEach(constraints::add);
+        return new Placement(constraints, List.of(), 0, List.of());
+    }
+
+    private static boolean isChosen(Node node) {
+        return "true".equalsIgnoreCase(node.spec().labels().get(ProxyLabels.NODE));
+    }
+
+    /// Whether a change of a node may change {@link #placement}.
+    static boolean matters(@Nullable Node before, @Nullable Node after) {
+        return before == null
+                || after == null
+                || !before.spec().equals(after.spec())
+                || before.description().knowsHttps() != after.description().knowsHttps();
+    }
+
+    /// Whether the stored spec is the wanted one. An operator may force new tasks.
+    static boolean isMet(ServiceSpec wanted, ServiceSpec stored) {
+        return wanted.labels().equals(stored.labels())
+                && Objects.equals(wanted.endpoint(), stored.endpoint())
+                && wanted.task().container().equals(stored.task().container())
+                && wanted.task().placement().equals(stored.task().placement())
+                && wanted.task()
+                        .networks()
+                        .equals(
+                                stored.task().networks().stream()
+                                        .filter(each -> !each.isImplied())
+                                        .toList());
+    }
+
+    static Optional<Service> find(View view) {
+        return view.serviceByName(ProxyLabels.SERVICE)
+                .filter(service -> ProxyLabels.isProxy(service.spec().labels()));
+    }
+
+    /// Whether every task that gets connections answers challenges for this account, and there is one.
+    static boolean answersFor(View view, String thumbprint) {
+        List<String> answers =
+                find(view).stream()
+                        .flatMap(proxy -> view.tasksOf(proxy.id()).stream())
+                        .filter(task ->
+                                task.state() == TaskState.RUNNING
+                                        && task.desired() == TaskState.RUNNING)
+                        .flatMap(task -> view.spec(task.serviceId(), task.specVersion()).stream())
+                        .map(spec -> spec.task().container().labels().getOrDefault(THUMBPRINT, ""))
+                        .distinct()
+                        .toList();
+        return answers.equals(List.of(thumbprint));
+    }
+}

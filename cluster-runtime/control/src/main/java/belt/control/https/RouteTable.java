@@ -1,0 +1,109 @@
+package belt.control.https;
+
+import belt.core.route.Acme;
+import belt.core.route.Route;
+import belt.model.NetworkAttachment;
+import belt.model.Service;
+import belt.model.ServiceId;
+import belt.model.ServiceSpec;
+import belt.store.SpecNetworks;
+import belt.store.View;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The routes of all services at one moment.
+///
+/// @param entries by host name, the longest path first
+record RouteTable(List<Entry> entries) {
+    /// @param network the id of the network on which the proxy reaches the service
+    /// @param address the service's virtual address there
+    record Entry(
+            Route route,
+            ServiceId service,
+            ServiceSpec spec,
+            Acme acme,
+            String network,
+            String address) {
+        /// Whether the operator brings the certificate.
+        boolean isOwn() {
+            return !route.certificate().isEmpty();
+        }
+
+        /// Where its certificate comes from: a CA's directory, or secrets.
+        String source() {
+            return isOwn()
+                    ? ("secret " + route.certificate() + " " + route.key()).strip()
+                    : acme.directory();
+        }
+    }
+
+    RouteTable {
+        entries = List.copyOf(entries);
+    }
+
+    /// Where an older manager has let two services have one place, the older service keeps it.
+    static RouteTable of(View view) {
+        var places = new HashMap<String, Entry>();
+        view.services().stream()
+                .filter(service -> Route.anyIn(service.spec().labels()))
+                .sorted(
+                        Comparator.comparing((Service service) -> service.meta().createdAt())
+                                .thenComparing(Service::id))
+                .flatMap(service -> entries(view, service).stream())
+                .forEach(entry -> places.putIfAbsent(entry.route().place(), entry));
+        return new RouteTable(
+                places.values().stream()
+                        .sorted(
+                                Comparator.comparing((Entry entry) -> entry.route().host())
+                                        .thenComparing(
+                                                entry -> entry.route().path(),
+                                                Comparator.reverseOrder()))
+                        .toList());
+    }
+
+    private static List<Entry> entries(View view, Service service) {
+        ServiceSpec spec = service.spec();
+        // requests must not travel in the clear where the service has a network that encrypts
+        Optional<NetworkAttachment> way =
+                SpecNetworks.named(view, spec).stream()
+                        .filter(network -> !network.spec().ingress())
+                        .sorted(Comparator.comparing(network -> !network.spec().encrypted()))
+                        .flatMap(network ->
+                                service.virtualAddresses().stream()
+                                        .filter(each -> each.network().equals(network.id())))
+                        .findFirst();
+        if (way.isEmpty()) {
+            return List.of();
+        }
+        String address = way.get().addresses().getFirst().replaceFirst("/.*", "");
+        try {
+            Acme acme = Acme.of(spec.labels());
+            return Route.of(spec.labels()).stream()
+                    .map(route ->
+                            new Entry(
+                                    route, service.id(), spec, acme, way.get().network(), address))
+                    .toList();
+        } catch (IllegalArgumentException _) {
+            return List.of(); // an older manager has stored them unchecked
+        }
+    }
+
+    /// For each host name with HTTPS, the route that says where its certificate comes from: one with a certificate of its own, else one
+    /// that names a CA; among equals the one nearest to the root.
+    SortedMap<String, Entry> secured() {
+        var hosts = new TreeMap<String, Entry>();
+        entries.stream()
+                .filter(entry -> entry.route().https())
+                .sorted(
+                        Comparator.comparing((Entry entry) -> !entry.isOwn())
+                                .thenComparing(
+                                        entry -> !entry.spec().labels().containsKey(Acme.DIRECTORY))
+                                .thenComparing(entry -> entry.route().path()))
+                .forEach(entry -> hosts.putIfAbsent(entry.route().host(), entry));
+        return hosts;
+    }
+}

@@ -1,0 +1,171 @@
+package belt.control.https.acme;
+
+import belt.core.route.Acme;
+import belt.pki.Pem;
+import java.io.IOException;
+import java.net.MalformedURLException;
+import java.net.URI;
+import java.security.KeyPair;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.shredzone.acme4j.AccountBuilder;
+import org.shredzone.acme4j.Authorization;
+import org.shredzone.acme4j.Login;
+import org.shredzone.acme4j.Order;
+import org.shredzone.acme4j.Problem;
+import org.shredzone.acme4j.Status;
+import org.shredzone.acme4j.challenge.Challenge;
+import org.shredzone.acme4j.challenge.Http01Challenge;
+import org.shredzone.acme4j.exception.AcmeException;
+import org.shredzone.acme4j.exception.AcmeLazyLoadingException;
+import org.shredzone.acme4j.exception.AcmeNetworkException;
+import org.shredzone.acme4j.exception.AcmeProtocolException;
+import org.shredzone.acme4j.exception.AcmeRateLimitedException;
+import org.shredzone.acme4j.exception.AcmeServerException;
+
+/// One account at one CA (RFC 8555). No call waits for the CA's work, and each may be repeated. Used by one thread.
+public final class AcmeClient implements AutoCloseable {
+    /// How far an order is.
+    public sealed interface Progress {
+        /// @param notBefore when the CA wants to be asked again; long ago if it has not said
+        record Waiting(Instant notBefore) implements Progress {}
+
+        /// @param chain in PEM
+        record Issued(String chain) implements Progress {}
+    }
+
+    private interface Request<T> {
+        T send(Login login) throws AcmeException, MalformedURLException, OrderFailed;
+    }
+
+    private final Acme acme;
+    private final KeyPair account;
+    private final CaSession session;
+    private @Nullable Login login;
+
+    /// @param roots by which the CA's server is trusted; none for the public ones
+    public AcmeClient(Acme acme, List<X509Certificate> roots, KeyPair account) {
+        this.acme = acme;
+        this.account = account;
+        this.session = new CaSession(acme.directory(), roots);
+    }
+
+    /// Opens an order, which does nothing until it is advanced.
+    ///
+    /// @return its URL
+    public String place(String host) throws OrderFailed {
+        return ask(login -> login.newOrder().domain(host).create().getLocation().toString());
+    }
+
+    /// Takes the next step that an order needs.
+    ///
+    /// @param key of the certificate
+    public Progress advance(String url, KeyPair key) throws OrderFailed {
+        return ask(login -> {
+            Order order = login.bindOrder(URI.create(url).toURL());
+            Instant notBefore = order.fetch().orElse(Instant.EPOCH);
+            switch (order.getStatus()) {
+                case PENDING -> prove(order);
+                case READY -> order.execute(key);
+                case PROCESSING -> {}
+                case VALID -> {
+                    return new Progress.Issued(
+                            Pem.of(order.getCertificate().getCertificateChain()));
+                }
+                default -> throw refused(reason(order));
+            }
+            return new Progress.Waiting(notBefore);
+        });
+    }
+
+    private static void prove(Order order) throws AcmeException, OrderFailed {
+        for (Authorization authorization : order.getAuthorizations()) {
+            if (authorization.getStatus() == Status.PENDING) {
+                Challenge challenge =
+                        authorization
+                                .findChallenge(Http01Challenge.class)
+                                .orElseThrow(() -> refused("it offers no challenge by HTTP"));
+                if (challenge.getStatus() == Status.PENDING) {
+                    challenge.trigger();
+                }
+            }
+        }
+    }
+
+    private static String reason(Order order) {
+        return order.getAuthorizations().stream()
+                .flatMap(authorization -> authorization.getChallenges().stream())
+                .flatMap(challenge -> challenge.getError().stream())
+                .findFirst()
+                .or(order::getError)
+                .map(Problem::toString)
+                .orElse("the order is " + order.getStatus().name().toLowerCase(Locale.ROOT));
+    }
+
+    private <T> T ask(Request<T> request) throws OrderFailed {
+        try {
+            if (login == null) {
+                login = logIn();
+            }
+            return request.send(login);
+        } catch (AcmeException e) {
+            throw failure(e);
+        } catch (AcmeLazyLoadingException e) {
+            throw failure(e.getCause() instanceof AcmeException cause ? cause : e);
+        } catch (AcmeProtocolException | MalformedURLException | IllegalArgumentException e) {
+            throw failure(e);
+        }
+    }
+
+    /// The CA returns the account that the key has already, or makes one.
+    private Login logIn() throws AcmeException {
+        var builder = new AccountBuilder().agreeToTermsOfService().useKeyPair(account);
+        if (!acme.email().isEmpty()) {
+            builder.addEmail(acme.email());
+        }
+        return builder.createLogin(session);
+    }
+
+    private OrderFailed failure(Exception e) {
+        return switch (e) {
+            case AcmeRateLimitedException limit ->
+                    new OrderFailed(
+                            OrderFailed.Kind.LIMITED,
+                            "the CA limits requests: " + limit.getProblem(),
+                            limit.getRetryAfter().orElse(Instant.EPOCH));
+            case AcmeServerException said
+                    when !said.getType().toString().matches(".*:(serverInternal|badNonce)") ->
+                    refused(said.getProblem().toString());
+            // a CA may deny an order without a problem document, and acme4j then has the status in
+            // its text only
+            case AcmeException _ when login != null && "HTTP 404".equals(e.getMessage()) ->
+                    refused("it does not know the order");
+            case AcmeNetworkException _ when e.getCause() instanceof IOException cause ->
+                    unavailable(
+                            "cannot be reached: "
+                                    + Objects.requireNonNullElse(
+                                            cause.getMessage(), "no connection"));
+            default -> unavailable("does not work: " + e.getMessage());
+        };
+    }
+
+    private OrderFailed unavailable(String how) {
+        return new OrderFailed(
+                OrderFailed.Kind.UNAVAILABLE,
+                "the CA " + acme.directory() + " " + how,
+                Instant.EPOCH);
+    }
+
+    private static OrderFailed refused(String why) {
+        return new OrderFailed(OrderFailed.Kind.REFUSED, "the CA refuses: " + why, Instant.EPOCH);
+    }
+
+    @Override
+    public void close() {
+        session.getHttpClient().shutdownNow();
+    }
+}

@@ -1,0 +1,214 @@
+package belt.control.ops;
+
+import belt.control.problem.ControlProblem;
+import belt.core.BeltException;
+import belt.core.Secret;
+import belt.core.route.Acme;
+import belt.core.route.ProxyLabels;
+import belt.core.route.Route;
+import belt.core.route.RouteLabels;
+import belt.model.Cluster;
+import belt.model.EndpointSpec;
+import belt.model.FileKind;
+import belt.model.Network;
+import belt.model.Node;
+import belt.model.PortConfig;
+import belt.model.Protocol;
+import belt.model.Service;
+import belt.model.ServiceId;
+import belt.model.ServiceSpec;
+import belt.model.StoredFile;
+import belt.pki.Pem;
+import belt.pki.ServerCertificate;
+import belt.pki.storage.DataKey;
+import belt.store.NetworkUse;
+import belt.store.SpecNetworks;
+import belt.store.View;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// What a service's routes need in the cluster. The leader serves whatever is stored, so a fault has to be refused before.
+public final class RouteChecks {
+    private RouteChecks() {}
+
+    /// @throws BeltException.InvalidInput if a route is wrong, or the proxy could not serve it
+    /// @throws BeltException.Conflict if another service has the same host name and path
+    static void check(View view, ServiceId id, ServiceSpec spec) {
+        if (!Route.anyIn(spec.labels())) {
+            return;
+        }
+        List<Route> routes;
+        Acme acme;
+        try {
+            routes = Route.of(spec.labels());
+            acme = Acme.of(spec.labels());
+        } catch (IllegalArgumentException e) {
+            throw wrong(spec, String.valueOf(e.getMessage()));
+        }
+        if (spec.mode().isJob()
+                || !SpecNetworks.hasVirtualAddress(spec)
+                || !SpecNetworks.usesCluster(spec)) {
+            throw wrong(
+                    spec,
+                    "a route needs a service that is no job, has the endpoint mode vip and is on a network of the cluster");
+        }
+        for (Node node : view.managers()) {
+            if (!node.description().knowsHttps()) {
+                throw SwarmTexts.managerTooOld("route", "routes", node);
+            }
+        }
+        requireRoomForProxy(spec, spec);
+        for (Service other : view.services()) {
+            if (!other.id().equals(id)) {
+                requireRoomForProxy(spec, other.spec());
+                requireFree(spec, routes, other.spec());
+            }
+        }
+        routes.stream()
+                .filter(route -> !route.certificate().isEmpty())
+                .forEach(route -> requireCertificate(view, spec, route));
+        if (!acme.root().isEmpty()) {
+            requireRoot(view, spec, acme.root());
+        }
+    }
+
+    private static void requireRoomForProxy(ServiceSpec routed, ServiceSpec other) {
+        if (other.name().equalsIgnoreCase(ProxyLabels.SERVICE)) {
+            if (ProxyLabels.isProxy(other.labels())) {
+                return;
+            }
+            throw wrong(routed, "the proxy needs the name of the service " + other.name());
+        }
+        EndpointSpec endpoint = other.endpoint();
+        for (PortConfig port : endpoint == null ? List.<PortConfig>of() : endpoint.ports()) {
+            if (port.protocol() == Protocol.TCP && ProxyLabels.PORTS.contains(port.published())) {
+                throw new BeltException.InvalidInput(
+                        ControlProblem.PORT_TAKEN,
+                        "service "
+                                + routed.name()
+                                + ": routes need port "
+                                + port.published()
+                                + ", which "
+                                + other.name()
+                                + " publishes");
+            }
+        }
+    }
+
+    private static void requireFree(ServiceSpec spec, List<Route> routes, ServiceSpec other) {
+        for (Route taken : Route.find(other.labels())) {
+            if (routes.stream().anyMatch(route -> route.place().equals(taken.place()))) {
+                throw new BeltException.Conflict(
+                        ControlProblem.ROUTE_TAKEN,
+                        "service "
+                                + spec.name()
+                                + ": "
+                                + taken.place()
+                                + " leads to "
+                                + other.name()
+                                + " already");
+            }
+        }
+    }
+
+    private static void requireCertificate(View view, ServiceSpec spec, Route route) {
+        ServerCertificate certificate;
+        try {
+            certificate = ownCertificate(view, route);
+        } catch (BeltException.InvalidInput e) {
+            throw wrong(
+                    spec,
+                    "the secret "
+                            + route.certificate()
+                            + " is no certificate for "
+                            + route.host()
+                            + ": "
+                            + e.getMessage());
+        }
+        if (!certificate.covers(route.host())) {
+            throw wrong(
+                    spec,
+                    "the certificate in "
+                            + route.certificate()
+                            + " is for "
+                            + certificate.names()
+                            + ", not for "
+                            + route.host());
+        }
+    }
+
+    private static void requireRoot(View view, ServiceSpec spec, String config) {
+        try {
+            Pem.certificates(text(view, FileKind.CONFIG, config));
+        } catch (BeltException.InvalidInput e) {
+            throw wrong(spec, "the config " + config + " is no root of a CA: " + e.getMessage());
+        }
+    }
+
+    /// The certificate in the secrets that a route names.
+    ///
+    /// @throws BeltException.InvalidInput if they are missing or unusable
+    public static ServerCertificate ownCertificate(View view, Route route) {
+        String key = route.key().isEmpty() ? "" : text(view, FileKind.SECRET, route.key());
+        return ServerCertificate.parse(
+                Secret.of(text(view, FileKind.SECRET, route.certificate()) + "\n" + key));
+    }
+
+    /// The content of a secret or config.
+    ///
+    /// @throws BeltException.InvalidInput if there is none of that name
+    public static String text(View view, FileKind kind, String name) {
+        StoredFile file =
+                view.fileByName(kind, name)
+                        .orElseThrow(() ->
+                                new BeltException.InvalidInput(
+                                        ControlProblem.FILE_MISSING,
+                                        "there is no " + kind + " " + name));
+        Cluster cluster = Optional.ofNullable(view.cluster()).orElseThrow(SwarmTexts::noCluster);
+        return new String(
+                DataKey.of(cluster.dataKey()).open(file.sealed(), file.id()).toArray(),
+                StandardCharsets.UTF_8);
+    }
+
+    /// The names of the services whose routes need a secret or config.
+    static List<String> usersOf(View view, StoredFile file) {
+        Predicate<String> names =
+                file.kind() == FileKind.SECRET
+                        ? RouteLabels::namesSecret
+                        : RouteLabels::namesConfig;
+        return view.services().stream()
+                .map(Service::spec)
+                .filter(spec ->
+                        spec.labels().entrySet().stream()
+                                .anyMatch(label ->
+                                        names.test(label.getKey())
+                                                && label.getValue().equalsIgnoreCase(file.name())))
+                .map(ServiceSpec::name)
+                .sorted()
+                .toList();
+    }
+
+    /// Whether the proxy is the last service on a network, which it is then about to leave.
+    static boolean isLeftByProxy(View view, Network network, NetworkUse use) {
+        Optional<Service> user =
+                switch (use) {
+                    case NetworkUse.ByService(var service) -> Optional.of(service);
+                    case NetworkUse.ByTask(var task) -> view.service(task.serviceId());
+                    case NetworkUse.ByContainer _ -> Optional.empty();
+                };
+        return user.filter(service -> ProxyLabels.isProxy(service.spec().labels())).isPresent()
+                && !network.spec().ingress()
+                && view.services().stream()
+                        .map(Service::spec)
+                        .noneMatch(spec ->
+                                Route.anyIn(spec.labels())
+                                        && NetworkReferences.ids(spec).contains(network.id()));
+    }
+
+    private static BeltException wrong(ServiceSpec spec, String why) {
+        return new BeltException.InvalidInput(
+                ControlProblem.BAD_ROUTE, "service " + spec.name() + ": " + why);
+    }
+}
