@@ -82,6 +82,21 @@ class MessageCodecTest {
                         "LogUnsubscribe",
                         "LogChunk",
                         "LogEnd")
-                .endsWith("RenewCertificate", "TrustRoot", "KeyProof", "RevokedOperators");
+                .endsWith(
+                        "RenewCertificate",
+                        "TrustRoot",
+                        "KeyProof",
+                        "RevokedOperators",
+                        "ImageReport",
+                        "FindImage",
+                        "ImageSource",
+                        "ListImages",
+                        "ImageList",
+                        "ListUsedImages",
+                        "UsedImages",
+                        "KeepImage",
+                        "ReadBlob",
+                        "BlobPart",
+                        "BlobDamaged");
     }
 }

@@ -1,10 +1,13 @@
 package belt.client;
 
 import belt.client.balance.BalanceSummary;
+import belt.client.image.ClusterImageSummary;
 import belt.client.link.Patience;
 import belt.client.link.Route;
+import belt.client.link.Upload;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.image.ClusterImage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
@@ -13,8 +16,11 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -495,6 +501,71 @@ public final class ClusterClient implements AutoCloseable {
     public JsonObject distribution(String image, Secret login) {
         String path = "/distribution/" + word(image).replace("%2F", "/") + "/json";
         return object(wire.ask("GET", path, NOTHING, registryAuth(login)).body());
+    }
+
+    /// The images that the cluster keeps itself.
+    public List<ClusterImageSummary> images() {
+        return sinceLater(() -> list("/belt/v1/images")).stream()
+                .map(image ->
+                        new ClusterImageSummary(
+                                image.text("Digest"),
+                                image.texts("Names"),
+                                image.text("Architecture"),
+                                image.number("Size"),
+                                image.number("Copies"),
+                                image.texts("Services")))
+                .toList();
+    }
+
+    /// Builds an image on this node, which keeps it.
+    ///
+    /// @param options the parameters of the engine's `POST /build`
+    /// @param output gets what the build prints, in pieces, and an empty text each second
+    /// @return its digest
+    /// @throws BeltException.OperationFailed with the engine's message if the build fails
+    public String buildImage(Map<String, String> options, Upload context, Consumer<String> output) {
+        return imageWork("build" + query(options), context, "", output);
+    }
+
+    /// Has this node keep the image of an archive of `docker save`. As {@link #buildImage} otherwise.
+    public String loadImage(Upload archive, Consumer<String> output) {
+        return imageWork("load", archive, "", output);
+    }
+
+    /// Has this node pull an image and keep it. As {@link #buildImage} otherwise.
+    public String pullImage(String image, Secret login, Consumer<String> output) {
+        return imageWork("pull?image=" + word(image), Upload.NOTHING, registryAuth(login), output);
+    }
+
+    /// Gives an image that some node keeps its name; this manager keeps it too.
+    ///
+    /// @param image pinned
+    public void tagImage(ClusterImage image, Consumer<String> output) {
+        imageWork(
+                "tag?image=" + word(image.name() + "@" + image.digest()),
+                Upload.NOTHING,
+                "",
+                output);
+    }
+
+    private String imageWork(String request, Upload body, String headers, Consumer<String> output) {
+        var last = new AtomicReference<>(JsonObject.empty());
+        wire.upload(
+                "/belt/v1/images/" + request,
+                body,
+                headers,
+                line -> {
+                    JsonObject step = object(line.getBytes(StandardCharsets.UTF_8));
+                    last.set(step);
+                    output.accept(step.text("Output"));
+                });
+        JsonObject end = Objects.requireNonNull(last.get());
+        if (!ClusterImage.isDigest(end.text("Digest"))) {
+            throw new BeltException.OperationFailed(
+                    ClientProblem.FAILED,
+                    end.has("Error") ? end.text("Error") : place() + " named no image");
+        }
+        return end.text("Digest");
     }
 
     /// The cluster's networks, and those of the node that responds.

@@ -90,6 +90,11 @@ public record NodeSummary(
         return document.flag("Description", "BeltRoutes");
     }
 
+    /// Whether it has an engine, and a beltd that keeps the cluster's own images.
+    public boolean keepsImages() {
+        return document.flag("Description", "BeltImages");
+    }
+
     /// The spec, for changes that are sent back.
     public JsonObject spec() {
         return document.object("Spec");

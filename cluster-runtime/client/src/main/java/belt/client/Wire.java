@@ -3,10 +3,13 @@ package belt.client;
 import belt.client.link.Connection;
 import belt.client.link.Patience;
 import belt.client.link.Route;
+import belt.client.link.Upload;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
@@ -17,6 +20,7 @@ import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
@@ -194,6 +198,26 @@ final class Wire implements AutoCloseable {
             return new OwningStream(answer.body(), connection);
         } catch (IOException e) {
             connection.close();
+            throw lost(e);
+        }
+    }
+
+    /// Sends a long body to a route that answers with its head at once, and passes on each line of the response.
+    ///
+    /// @param more header lines, each with its line end
+    void upload(String path, Upload body, String more, Consumer<String> lines) {
+        try (Connection connection = connect(usual)) {
+            Connection.Answer answer = connection.upload(path, place(), body, usual, more);
+            if (answer.status() >= 300) {
+                throw ApiFailure.of(answer.status(), answer.body().readAllBytes(), place());
+            }
+            var reader =
+                    new BufferedReader(
+                            new InputStreamReader(answer.body(), StandardCharsets.UTF_8));
+            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+                lines.accept(line);
+            }
+        } catch (IOException e) {
             throw lost(e);
         }
     }

@@ -10,6 +10,10 @@ public final class ClusterPorts {
 
     public static final int RAFT = 2378;
     public static final int PROBES = 7946;
+
+    /// Where a node that holds images of the cluster passes them on.
+    public static final int IMAGES = 7947;
+
     public static final int VXLAN = 4789;
 
     /// Where the mesh reaches processes on a node's own network: above the ports that Linux gives to clients, and above

@@ -38,7 +38,8 @@ public final class Sha256 {
         return algorithm().digest(bytes);
     }
 
-    private static MessageDigest algorithm() {
+    /// For content that comes in parts.
+    public static MessageDigest algorithm() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

@@ -6,6 +6,7 @@ import belt.agent.describe.HostResources;
 import belt.agent.describe.NetworkSupport;
 import belt.agent.describe.NodeDescriber;
 import belt.agent.exec.ExecExecutor;
+import belt.agent.image.NodeImages;
 import belt.agent.ingress.IngressForwarder;
 import belt.agent.network.NodeNetworks;
 import belt.agent.task.Executor;
@@ -62,6 +63,7 @@ final class LocalRuntime implements NodeHost {
     private final String hostname;
     private final Path stateDir;
     private final @Nullable DockerEngine engine;
+    private final @Nullable NodeImages images;
     private final SharedTimer timer = new SharedTimer();
     private final IngressForwarder forwarder = new IngressForwarder(timer);
     private final TunnelKeys tunnelKeys;
@@ -85,6 +87,10 @@ final class LocalRuntime implements NodeHost {
         this.stateDir = config.stateDir();
         this.hostname = config.hostname().isEmpty() ? kernelName() : config.hostname();
         this.engine = config.engine().map(DockerEngine::at).orElse(null);
+        this.images =
+                engine == null
+                        ? null
+                        : new NodeImages(engine, stateDir.resolve("images"), Clock.systemUTC());
         this.tunnelKeys =
                 new TunnelKeys(stateDir.resolve("agent").resolve("tunnel-keys"), Clock.systemUTC());
         this.networks = onNetworks ? networks(config) : null;
@@ -128,6 +134,11 @@ final class LocalRuntime implements NodeHost {
         return engine == null || networks == null
                 ? ClusterNetworks.NONE
                 : new DaemonNetworks(networks, node);
+    }
+
+    @Override
+    public Optional<NodeImages> images() {
+        return Optional.ofNullable(images);
     }
 
     @Override
@@ -283,7 +294,8 @@ final class LocalRuntime implements NodeHost {
                             id,
                             startLimiter,
                             timer,
-                            networks == null ? ContainerNetworks.NONE : networks);
+                            networks == null ? ContainerNetworks.NONE : networks,
+                            images);
             toClose.add(container::close);
             executors.put(TaskRuntime.CONTAINER, container);
         }

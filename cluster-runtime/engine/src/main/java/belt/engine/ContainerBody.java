@@ -1,5 +1,6 @@
 package belt.engine;
 
+import belt.core.image.ClusterImage;
 import belt.model.ContainerSpec;
 import belt.model.Healthcheck;
 import belt.model.LogDriver;
@@ -24,7 +25,9 @@ final class ContainerBody {
     static ObjectNode of(NewContainer wanted) {
         ContainerSpec spec = wanted.spec();
         ObjectNode body = NODES.objectNode();
-        body.put("Image", spec.image());
+        body.put(
+                "Image",
+                ClusterImage.find(spec.image()).map(ClusterImage::engineName).orElse(spec.image()));
         putText(body, "Hostname", spec.hostname());
         putText(body, "User", spec.user());
         putText(body, "WorkingDir", spec.dir());

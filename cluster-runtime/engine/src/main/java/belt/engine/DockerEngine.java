@@ -60,6 +60,11 @@ public final class DockerEngine implements AutoCloseable {
         return new EngineNetworks(api);
     }
 
+    /// Its images.
+    public EngineImages images() {
+        return new EngineImages(api);
+    }
+
     /// The id of the local image with that name, tag, digest or id; empty if the engine has none.
     public Optional<String> findImage(String reference) throws InterruptedException {
         try {

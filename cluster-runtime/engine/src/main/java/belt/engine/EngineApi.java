@@ -102,6 +102,17 @@ final class EngineApi implements AutoCloseable {
         return new Stream(open(method, path, null, headers));
     }
 
+    /// Sends a tar archive while it is read, and opens the streamed response.
+    Stream upload(String path, InputStream archive) throws InterruptedException {
+        var request =
+                Request.builder()
+                        .method("POST")
+                        .path(path)
+                        .putHeader("Content-Type", "application/x-tar")
+                        .body(archive);
+        return new Stream(execute("POST", path, request));
+    }
+
     /// A streamed response.
     record Stream(Response response) implements AutoCloseable {
         InputStream body() {
@@ -122,6 +133,11 @@ final class EngineApi implements AutoCloseable {
             byte[] bytes = body.toString().getBytes(StandardCharsets.UTF_8);
             request.putHeader("Content-Type", "application/json").bodyBytes(bytes);
         }
+        return execute(method, path, request);
+    }
+
+    private Response execute(String method, String path, Request.Builder request)
+            throws InterruptedException {
         Response response;
         try {
             response = http.execute(request.build());

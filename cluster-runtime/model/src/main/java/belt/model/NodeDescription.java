@@ -58,6 +58,9 @@ public record NodeDescription(
     /// The node keeps claims on volumes as a manager.
     public static final String CLAIMS = "claims";
 
+    /// The node keeps and fetches the images of the cluster, and tracks them as the leader.
+    public static final String IMAGES = "images";
+
     /// The node supports clusters of several sites: it sends nothing in the clear to another site.
     public static final String SITES = "sites";
 

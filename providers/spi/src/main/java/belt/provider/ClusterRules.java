@@ -57,6 +57,7 @@ public final class ClusterRules {
         rules.add(toManagers(RAFT, new Source.Cluster(Members.MANAGERS), "managers' log"));
         rules.add(toAll(Protocol.TCP, PROBES, members, "probes between nodes"));
         rules.add(toAll(Protocol.UDP, PROBES, members, "probes between nodes"));
+        rules.add(toAll(Protocol.TCP, ClusterPorts.IMAGES, members, "images between nodes"));
         rules.add(toAll(Protocol.UDP, VXLAN, members, "overlay networks"));
         rules.add(toAll(Protocol.UDP, WIREGUARD, members, "encrypted overlay networks"));
         rules.add(

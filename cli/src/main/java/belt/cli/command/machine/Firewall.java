@@ -71,7 +71,7 @@ final class Firewall implements Command {
                                 + " --admin-cidr 203.0.113.7,2001:db8:7::/64 --publish 80,53/udp",
                         "for these addresses, and two ports open to everybody")
                 .note(
-                        "Members reach each other on 7946, 4789/udp, 51820/udp and by ICMP, and managers on 2376 and 2377; managers"
+                        "Members reach each other on 7946, 7947, 4789/udp, 51820/udp and by ICMP, and managers on 2376 and 2377; managers"
                                 + " reach each other on 2378. From your address: SSH and 2376. The rules of belt up, belt monitor and of several sites"
                                 + " stay. All else is kept out. Your address"
                                 + " is what a machine sees over SSH, else what BELT_ADDRESS_URL answers"

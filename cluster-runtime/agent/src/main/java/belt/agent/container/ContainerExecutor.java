@@ -1,5 +1,6 @@
 package belt.agent.container;
 
+import belt.agent.image.NodeImages;
 import belt.agent.task.Controller;
 import belt.agent.task.Executor;
 import belt.agent.task.StartLimiter;
@@ -10,6 +11,7 @@ import belt.model.NodeId;
 import belt.model.TaskId;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,12 +38,23 @@ public final class ContainerExecutor implements Executor, AutoCloseable {
             StartLimiter startLimiter,
             Timer timer,
             ContainerNetworks networks) {
+        this(engine, node, startLimiter, timer, networks, null);
+    }
+
+    /// @param clusterImages null on a node that keeps no images of the cluster
+    public ContainerExecutor(
+            DockerEngine engine,
+            NodeId node,
+            StartLimiter startLimiter,
+            Timer timer,
+            ContainerNetworks networks,
+            @Nullable NodeImages clusterImages) {
         this.networks = networks;
         this.engine = engine;
         this.node = node;
         this.startLimiter = startLimiter;
         this.watch = new ContainerWatch(engine, timer);
-        this.images = new ImagePulls(engine);
+        this.images = new ImagePulls(engine, clusterImages);
     }
 
     @Override

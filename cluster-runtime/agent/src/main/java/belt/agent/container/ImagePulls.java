@@ -1,7 +1,9 @@
 package belt.agent.container;
 
+import belt.agent.image.NodeImages;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.image.ClusterImage;
 import belt.engine.DockerEngine;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,13 +21,16 @@ final class ImagePulls {
     private static final Logger LOG = LoggerFactory.getLogger(ImagePulls.class);
 
     private final DockerEngine engine;
+    private final @Nullable NodeImages own;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Pull, CompletableFuture<Optional<String>>> running = new HashMap<>();
 
     private record Pull(String image, @Nullable Secret credentials) {}
 
-    ImagePulls(DockerEngine engine) {
+    /// @param own null on a node that keeps no images of the cluster
+    ImagePulls(DockerEngine engine, @Nullable NodeImages own) {
         this.engine = engine;
+        this.own = own;
     }
 
     /// Pulls the image if it is missing.
@@ -34,7 +39,11 @@ final class ImagePulls {
     /// @return why the pull failed; empty if it did not
     Optional<String> ensure(String image, @Nullable Secret credentials)
             throws InterruptedException {
-        if (engine.findImage(image).isPresent()) {
+        Optional<ClusterImage> ours = ClusterImage.find(image);
+        // the leader knows what a name of the cluster means now, and answers at once
+        boolean settled = ours.filter(name -> name.digest().isEmpty()).isEmpty();
+        if (settled
+                && engine.findImage(ours.map(ClusterImage::engineName).orElse(image)).isPresent()) {
             return Optional.empty();
         }
         CompletableFuture<Optional<String>> pull;
@@ -62,7 +71,12 @@ final class ImagePulls {
         Optional<String> failure = Optional.empty();
         try {
             LOG.info("pulling image {}", spec.image());
-            engine.pull(spec.image(), spec.credentials());
+            Optional<ClusterImage> ours = ClusterImage.find(spec.image());
+            if (own != null && ours.isPresent()) {
+                own.provide(ours.get());
+            } else {
+                engine.pull(spec.image(), spec.credentials());
+            }
         } catch (BeltException e) {
             LOG.warn("image {} is not on this node: {}", spec.image(), e.getMessage());
             failure = Optional.ofNullable(e.getMessage());

@@ -10,6 +10,7 @@ import belt.model.NodeDescription;
 import belt.model.Platform;
 import belt.model.Resources;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -172,7 +173,15 @@ public final class NodeDescriber {
                         found.problem()),
                 NO_CERTIFICATE,
                 beltVersion,
-                onNetworks ? ON_NETWORKS : WITHOUT_NETWORKS,
+                features(),
                 onNetworks ? usedRanges() : List.of());
+    }
+
+    private List<String> features() {
+        var features = new ArrayList<>(onNetworks ? ON_NETWORKS : WITHOUT_NETWORKS);
+        if (engine != null) {
+            features.add(NodeDescription.IMAGES);
+        }
+        return features;
     }
 }

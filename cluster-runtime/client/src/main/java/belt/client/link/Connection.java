@@ -1,11 +1,14 @@
 package belt.client.link;
 
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -37,6 +40,7 @@ public final class Connection implements AutoCloseable {
     }
 
     private static final int MAX_LINE = 64 << 10;
+    private static final int UPLOAD_BYTES = 64 << 10;
 
     private final Link link;
     private final InputStream in;
@@ -90,6 +94,61 @@ public final class Connection implements AutoCloseable {
         link.output().write(message.toByteArray());
         link.output().flush();
         return answer(method);
+    }
+
+    /// Sends a `POST` with a body of any length, and reads the response's head.
+    ///
+    /// @param more header lines, each with its line end
+    public Answer upload(String path, String host, Upload body, Patience waits, String more)
+            throws IOException {
+        patience = waits;
+        link.limitReads(waits.connect());
+        var out = new BufferedOutputStream(link.output(), UPLOAD_BYTES);
+        out.write(
+                ascii(
+                        "POST "
+                                + path
+                                + " HTTP/1.1\r\nHost: "
+                                + host
+                                + "\r\nUser-Agent: belt\r\nContent-Type: application/x-tar\r\nTransfer-Encoding: chunked\r\n"
+                                + more
+                                + "\r\n"));
+        out.flush();
+        // the head comes at once, so a refusal costs no upload
+        Answer answer = answer("POST");
+        if (answer.status() < 300) {
+            var chunks = new BufferedOutputStream(new ChunkWriter(out), UPLOAD_BYTES);
+            body.writeTo(chunks);
+            chunks.flush();
+            out.write(ascii("0\r\n\r\n"));
+            out.flush();
+        }
+        return answer;
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /// Makes a chunk of each write.
+    private static final class ChunkWriter extends FilterOutputStream {
+        ChunkWriter(OutputStream out) {
+            super(out);
+        }
+
+        @Override
+        public void write(int oneByte) throws IOException {
+            write(new byte[] {(byte) oneByte}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            if (length > 0) {
+                out.write(ascii(Integer.toHexString(length) + "\r\n"));
+                out.write(bytes, offset, length);
+                out.write(ascii("\r\n"));
+            }
+        }
     }
 
     /// Whether the server has closed the connection since the last response. No other data is expected then.

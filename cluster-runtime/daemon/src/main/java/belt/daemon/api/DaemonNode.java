@@ -11,6 +11,7 @@ import belt.daemon.membership.LocalState;
 import belt.daemon.membership.ManagerRole;
 import belt.http.dto.MetricsText;
 import belt.http.json.Json;
+import belt.http.swarm.node.ClusterImages;
 import belt.http.swarm.node.Diagnosis;
 import belt.http.swarm.node.LocalNode;
 import belt.model.EngineDescription;
@@ -60,6 +61,11 @@ public final class DaemonNode implements LocalNode {
     @Override
     public void measure(MetricsText text) {
         metrics.write(text);
+    }
+
+    @Override
+    public Optional<ClusterImages> images() {
+        return node.images().map(DaemonImages::new);
     }
 
     @Override

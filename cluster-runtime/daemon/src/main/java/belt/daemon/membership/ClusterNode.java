@@ -1,5 +1,7 @@
 package belt.daemon.membership;
 
+import belt.agent.image.ImageExchange;
+import belt.agent.image.NodeImages;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Deadline;
@@ -24,6 +26,7 @@ import belt.pki.tls.CurrentIdentity;
 import belt.raft.StartMode;
 import belt.store.Action;
 import belt.store.Store;
+import belt.transport.EventLoops;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -90,6 +93,11 @@ public final class ClusterNode implements AutoCloseable {
     /// Receives the events of the log.
     private final class Log implements ManagerRole.Owner {
         @Override
+        public Optional<ImageExchange> images() {
+            return ClusterNode.this.images().flatMap(NodeImages::findExchange);
+        }
+
+        @Override
         public void raftRemoved() {
             aside(() -> {
                 LOG.info("node was removed from the Raft group");
@@ -117,8 +125,17 @@ public final class ClusterNode implements AutoCloseable {
         return state;
     }
 
+    /// The cluster's own images; empty on a node without an engine.
+    public Optional<NodeImages> images() {
+        return runtime.images();
+    }
+
     public CurrentIdentity identity() {
         return identity;
+    }
+
+    EventLoops loops() {
+        return nodeRoles.loops();
     }
 
     public Optional<ManagerRole> manager() {

@@ -1,5 +1,7 @@
 package belt.daemon.membership;
 
+import belt.agent.image.ImageExchange;
+import belt.api.ImageMessage;
 import belt.api.Message;
 import belt.api.MessageCodec;
 import belt.control.dispatcher.ManagerDirectory;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,13 +31,18 @@ public final class ClusterPortHandler implements StreamListener {
 
     private final CaServer caServer;
     private final ManagerDirectory managers;
+    private final Supplier<Optional<ImageExchange>> images;
     private final AtomicReference<@Nullable LeaderRole> leading = new AtomicReference<>();
     private final ConcurrentHashMap<Stream, StreamLink> links = new ConcurrentHashMap<>();
 
     /// Nodes that were accepted on a stream and have not proven yet that they hold their key.
     private final ConcurrentHashMap<Stream, Newcomer> newcomers = new ConcurrentHashMap<>();
 
-    public ClusterPortHandler(CaServer caServer, ManagerDirectory managers) {
+    public ClusterPortHandler(
+            CaServer caServer,
+            ManagerDirectory managers,
+            Supplier<Optional<ImageExchange>> images) {
+        this.images = images;
         this.caServer = caServer;
         this.managers = managers;
     }
@@ -150,6 +158,10 @@ public final class ClusterPortHandler implements StreamListener {
     }
 
     private void member(StreamLink link, Message message) {
+        if (message instanceof ImageMessage.ToHolder request) { // followers answer too
+            images.get().ifPresentOrElse(each -> each.serve(link.stream(), request), link::close);
+            return;
+        }
         LeaderRole leader = leading.get();
         if (leader == null) {
             link.send(toLeader());
@@ -167,6 +179,7 @@ public final class ClusterPortHandler implements StreamListener {
                     aside(() -> link.send(leader.attachments().attach(link.nodeId(), request)));
             case Message.DetachRequest request ->
                     aside(() -> leader.attachments().detach(link.nodeId(), request));
+            case ImageMessage.ToLeader request -> leader.images().received(link, request);
             default -> leader.dispatcher().received(link, message);
         }
     }
@@ -183,6 +196,7 @@ public final class ClusterPortHandler implements StreamListener {
         LeaderRole leader = leading.get();
         if (link != null && leader != null) {
             leader.dispatcher().disconnected(link);
+            leader.images().disconnected(link);
         }
     }
 }

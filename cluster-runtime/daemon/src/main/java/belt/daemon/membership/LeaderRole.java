@@ -7,6 +7,7 @@ import belt.control.dispatcher.DispatcherSettings;
 import belt.control.dispatcher.LogBroker;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.control.https.Https;
+import belt.control.image.ImageTracker;
 import belt.control.ops.NodeAttachments;
 import belt.control.push.InfluxPush;
 import belt.control.roles.RaftMembership;
@@ -28,6 +29,7 @@ public final class LeaderRole implements AutoCloseable {
     private final NodeAttachments attachments;
     private final InfluxPush push;
     private final Https https;
+    private final ImageTracker images;
 
     public LeaderRole(
             Store store,
@@ -44,6 +46,7 @@ public final class LeaderRole implements AutoCloseable {
         this.roles = new Roles(store, proposer, membership, self);
         this.push = new InfluxPush(store, clock);
         this.https = new Https(store, proposer, clock);
+        this.images = new ImageTracker(store, clock);
     }
 
     public void start() {
@@ -52,6 +55,7 @@ public final class LeaderRole implements AutoCloseable {
         roles.start();
         push.start();
         https.start();
+        images.start();
     }
 
     public Dispatcher dispatcher() {
@@ -73,6 +77,10 @@ public final class LeaderRole implements AutoCloseable {
 
     public NodeAttachments attachments() {
         return attachments;
+    }
+
+    public ImageTracker images() {
+        return images;
     }
 
     public LogBroker logs() {
@@ -99,6 +107,7 @@ public final class LeaderRole implements AutoCloseable {
     @Override
     public void close() {
         https.close();
+        images.close();
         push.close();
         roles.close();
         loops.close();

@@ -1,5 +1,6 @@
 package belt.daemon.membership;
 
+import belt.agent.image.ImageExchange;
 import belt.api.Message.ManagerAddress;
 import belt.control.ca.CaLoader;
 import belt.control.dispatcher.DispatcherSettings;
@@ -58,6 +59,9 @@ public final class ManagerRole implements AutoCloseable {
 
         /// The log has failed.
         void raftFailed(BeltException why);
+
+        /// Answers members that ask the cluster port for images; empty if the node keeps none.
+        Optional<ImageExchange> images();
     }
 
     private final NodeId self;
@@ -107,7 +111,7 @@ public final class ManagerRole implements AutoCloseable {
         this.cas = new CaLoader(identity, clock);
         this.caServer =
                 new CaServer(store, raft, directory, id -> votes(group, id), logKeyText, cas);
-        this.port = new ClusterPortHandler(caServer, directory);
+        this.port = new ClusterPortHandler(caServer, directory, owner::images);
         try {
             this.server =
                     StreamServer.bind(

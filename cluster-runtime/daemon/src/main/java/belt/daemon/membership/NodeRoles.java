@@ -64,6 +64,11 @@ public final class NodeRoles implements AutoCloseable {
         this.clock = clock;
     }
 
+    /// The threads of all its streams.
+    EventLoops loops() {
+        return loops;
+    }
+
     /// Connects to managers.
     public StreamClient client() {
         return client;

@@ -1,11 +1,13 @@
 package belt.daemon.membership;
 
+import belt.agent.image.NodeImages;
 import belt.agent.task.Executor;
 import belt.api.Message;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.Platform;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -32,6 +34,11 @@ public interface NodeRuntime {
 
     /// Removes the cluster's networks from the node, which leaves the cluster.
     void leaveNetworks() throws InterruptedException;
+
+    /// The cluster's own images; empty on a node without an engine.
+    default Optional<NodeImages> images() {
+        return Optional.empty();
+    }
 
     /// Applies the table of published ports.
     Consumer<Message.IngressTable> forwarder();

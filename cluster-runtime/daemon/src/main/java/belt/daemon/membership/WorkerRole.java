@@ -4,28 +4,35 @@ import belt.agent.Agent;
 import belt.agent.AgentListener;
 import belt.agent.AgentState;
 import belt.agent.StreamConnector;
+import belt.agent.image.ImageExchange;
+import belt.agent.image.NodeImages;
 import belt.agent.journal.FileJournal;
 import belt.agent.network.AttachmentRequests;
 import belt.agent.task.LocalNode;
 import belt.agent.timer.SharedTimer;
+import belt.api.ImageMessage;
 import belt.api.Message;
 import belt.api.Message.ManagerAddress;
 import belt.core.BeltException;
+import belt.core.ClusterPorts;
 import belt.core.Deadline;
 import belt.daemon.config.DaemonConfig;
 import belt.daemon.config.DaemonProblem;
+import belt.daemon.config.HostPort;
 import belt.model.ManagerPeer;
 import belt.model.NodeId;
 import belt.model.Role;
 import belt.raft.RaftStatus;
 import belt.transport.StreamClient;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -101,9 +108,29 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
             List<ManagerAddress> known,
             InstantSource clock) {
         var activeRole = new WorkerRole(config, owner, runtime, client, known, clock);
+        runtime.images().ifPresent(images -> images.join(activeRole.membership(config, client)));
         activeRole.agent.start();
         activeRole.renewal.start();
         return activeRole;
+    }
+
+    private ImageExchange.Membership membership(DaemonConfig config, StreamClient client) {
+        return new ImageExchange.Membership(
+                this::send,
+                id ->
+                        agent.managers().stream()
+                                .filter(each -> each.nodeId().equals(id))
+                                .findFirst()
+                                .map(each -> HostPort.of(each.clusterFrom(config.site()))),
+                owner.identity(),
+                owner.loops(),
+                client,
+                config.advertiseAddress(),
+                new InetSocketAddress(config.builtIn().bindAddress(), ClusterPorts.IMAGES));
+    }
+
+    private Optional<ImageExchange> images() {
+        return runtime.images().flatMap(NodeImages::findExchange);
     }
 
     private static Path folder(DaemonConfig config) {
@@ -252,6 +279,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     public void connected(Message.Welcome welcome) {
         runtime.heartbeat(welcome.heartbeat());
         renewal.connected();
+        images().ifPresent(ImageExchange::report);
         announce(); // after a reconnect the leader may be another one
     }
 
@@ -293,6 +321,8 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
             case Message.RevokedOperators(var serials) -> owner.revoked(serials);
             case Message.RaftJoined answer -> raftJoined(answer);
             case Message.AttachReply reply -> attachments.received(reply);
+            case ImageMessage.Reply reply -> images().ifPresent(each -> each.received(reply));
+            case Message.KeepImage(var image) -> images().ifPresent(each -> each.keep(image));
             case Message.RaftLeft answer -> {
                 CompletableFuture<String> waiting = raftLeft.get();
                 if (waiting != null) {
@@ -311,6 +341,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        runtime.images().ifPresent(NodeImages::leave);
         agent.close();
         journal.close();
         timer.close();

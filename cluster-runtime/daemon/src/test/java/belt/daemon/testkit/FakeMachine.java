@@ -1,6 +1,7 @@
 package belt.daemon.testkit;
 
 import belt.agent.describe.NodeDescriber;
+import belt.agent.image.NodeImages;
 import belt.agent.task.Executor;
 import belt.api.Message;
 import belt.core.Sha256;
@@ -10,6 +11,7 @@ import belt.daemon.api.DaemonNetworks;
 import belt.daemon.config.BuildVersion;
 import belt.daemon.config.OwnAddresses;
 import belt.daemon.membership.ClusterNode;
+import belt.engine.DockerEngine;
 import belt.http.swarm.network.ClusterNetworks;
 import belt.model.EngineDescription;
 import belt.model.Location;
@@ -22,6 +24,7 @@ import belt.overlay.diagnosis.NodeDiagnosis;
 import belt.pki.tls.CurrentIdentity;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -32,6 +35,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The machine under a {@link TestNode}: what it reports, and a kernel that accepts every network. A change takes effect at
 /// the next start of beltd, unless its method says otherwise.
@@ -54,6 +58,7 @@ public final class FakeMachine {
     private volatile Function<Network, String> engineNetworks =
             network -> "engine-" + network.spec().name();
     private volatile Runnable changed = () -> {};
+    private volatile boolean keepsImages;
 
     FakeMachine(String name, FakeExecutor executor) {
         this.name = name;
@@ -126,6 +131,13 @@ public final class FakeMachine {
         return this;
     }
 
+    /// It stores and passes on the cluster's own images, but has no engine to build or run them.
+    public FakeMachine keepingImages() {
+        keepsImages = true;
+        return features(
+                Stream.concat(features.stream(), Stream.of(NodeDescription.IMAGES)).toList());
+    }
+
     /// How often beltd has taken the cluster's networks out of the kernel.
     public int networkRemovals() {
         return networkRemovals.get();
@@ -156,6 +168,7 @@ public final class FakeMachine {
         private final OwnAddresses addresses;
         private final TlsFacts tls;
         private final FakeKernel kernel;
+        private final Optional<NodeImages> images;
         private final String ownVersion = version;
         private final List<String> ownFeatures = features;
         private final Resources ownResources = resources;
@@ -172,6 +185,15 @@ public final class FakeMachine {
             this.addresses = addresses;
             this.tls = tls;
             this.kernel = new FakeKernel(addresses.dataPath(), engineNetworks);
+            Path state = addresses.config().stateDir();
+            this.images =
+                    keepsImages
+                            ? Optional.of(
+                                    new NodeImages(
+                                            DockerEngine.at(state.resolve("no-engine")),
+                                            state.resolve("images"),
+                                            Clock.systemUTC()))
+                            : Optional.empty();
         }
 
         @Override
@@ -232,6 +254,11 @@ public final class FakeMachine {
         @Override
         public Consumer<Message.IngressTable> forwarder() {
             return _ -> {};
+        }
+
+        @Override
+        public Optional<NodeImages> images() {
+            return images;
         }
 
         @Override

@@ -3,7 +3,7 @@ package belt.http.check;
 import java.util.regex.Pattern;
 
 /// The grammar of image references (distribution's `reference` package).
-final class ImageName {
+public final class ImageName {
     private static final String DOMAIN_PART = "(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])";
     private static final String DOMAIN =
             "(?:" + DOMAIN_PART + "(?:\\." + DOMAIN_PART + ")*|\\[[0-9a-fA-F:]+\\])(?::[0-9]+)?";
@@ -18,7 +18,7 @@ final class ImageName {
 
     private ImageName() {}
 
-    static boolean isValid(String reference) {
+    public static boolean isValid(String reference) {
         return reference.length() <= 512 && REFERENCE.matcher(reference).matches();
     }
 }

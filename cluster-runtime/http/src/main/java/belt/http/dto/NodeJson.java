@@ -92,9 +92,10 @@ public final class NodeJson {
                                         p.textIfAny("Name", plugin.name());
                                     }));
                 });
-        // these three are not part of Docker's API
+        // these are not part of Docker's API
         o.textIfAny("BeltSite", description.site());
         o.textIfAny("BeltPublicAddr", description.publicAddress());
+        o.flagIfTrue("BeltImages", description.features().contains(NodeDescription.IMAGES));
         if (description.knowsSites()) {
             o.number("BeltMTU", description.mtu());
         }

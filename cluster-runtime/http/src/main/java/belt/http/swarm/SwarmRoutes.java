@@ -10,6 +10,7 @@ import belt.http.swarm.cluster.NodesApi;
 import belt.http.swarm.cluster.OperatorsApi;
 import belt.http.swarm.cluster.SwarmApi;
 import belt.http.swarm.cluster.TicketsApi;
+import belt.http.swarm.image.ClusterImagesApi;
 import belt.http.swarm.log.BeltNodeApi;
 import belt.http.swarm.log.LogSource;
 import belt.http.swarm.log.LogsApi;
@@ -98,6 +99,7 @@ public final class SwarmRoutes {
         new ContainersApi(finder, attachments, networks, engine, passThrough).addTo(router);
         new ContainerViews(finder, engine, passThrough).addTo(router);
         new ClusterNetworksApi(gate).addTo(router);
+        new ClusterImagesApi(local).addTo(router);
         new ImagesApi(engine, passThrough).addTo(router);
         new TicketsApi(gate, clock).addTo(router);
         new OperatorsApi(gate).addTo(router);

@@ -163,6 +163,11 @@ public interface LocalNode {
         return List.of();
     }
 
+    /// The cluster's own images; empty on a node without an engine.
+    default Optional<ClusterImages> images() {
+        return Optional.empty();
+    }
+
     /// What this node contributes to `belt doctor`.
     default Diagnosis diagnosis() {
         return Diagnosis.NONE;

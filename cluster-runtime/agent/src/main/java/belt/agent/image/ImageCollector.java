@@ -1,0 +1,121 @@
+package belt.agent.image;
+
+import belt.api.Message;
+import belt.core.BeltException;
+import belt.core.image.ClusterImage;
+import belt.engine.DockerEngine;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Removes unused images while a disk is nearly full. For one thread.
+final class ImageCollector {
+    /// The share of a disk from which on images are removed.
+    static final double HIGH = 0.85;
+
+    /// The share at which that ends.
+    static final double LOW = 0.80;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ImageCollector.class);
+
+    private final DockerEngine engine;
+    private final ImageStore store;
+    private final LeaderQuestions leader;
+    private final Path folder;
+    private @Nullable Path engineFolder;
+
+    /// An image goes when it was unused at two looks in a row: one that was just pulled gets its container meanwhile.
+    private Set<String> unusedBefore = Set.of();
+
+    /// @param folder the store's
+    ImageCollector(DockerEngine engine, ImageStore store, LeaderQuestions leader, Path folder) {
+        this.engine = engine;
+        this.store = store;
+        this.leader = leader;
+        this.folder = folder;
+    }
+
+    void look() throws IOException, InterruptedException {
+        store.sweep();
+        Set<String> before = unusedBefore;
+        unusedBefore = Set.of();
+        if (fullness() < HIGH) {
+            return;
+        }
+        // without a leader nobody knows what the specs name
+        Optional<Message.UsedImages> used =
+                leader.find(Message.ListUsedImages::new, Message.UsedImages.class);
+        if (used.isEmpty()) {
+            return;
+        }
+        List<UnusedImages.Unused> unused =
+                UnusedImages.of(
+                        engine.images().list(), store.list(), needed(used.get().references()));
+        unusedBefore = unused.stream().map(UnusedImages.Unused::id).collect(Collectors.toSet());
+        for (UnusedImages.Unused image : unused) {
+            if (before.contains(image.id()) && fullness() > LOW) {
+                store.whileUnused(() -> remove(image));
+            }
+        }
+    }
+
+    private Set<String> needed(List<String> references) throws InterruptedException {
+        var ids = new HashSet<>(engine.images().ofContainers());
+        for (String reference : references) {
+            if (ClusterImage.isDigest(reference)) {
+                ids.add(reference);
+            }
+            engine.findImage(
+                            ClusterImage.find(reference)
+                                    .map(ClusterImage::engineName)
+                                    .orElse(reference))
+                    .ifPresent(ids::add);
+        }
+        return ids;
+    }
+
+    private boolean remove(UnusedImages.Unused image) throws IOException, InterruptedException {
+        LOG.info(
+                "removing image {}: it is unused, and the disk is {}% full",
+                image.id(), Math.round(100 * fullness()));
+        try {
+            if (image.inEngine() != null) {
+                engine.images().remove(image.inEngine());
+            }
+        } catch (BeltException.Conflict e) {
+            LOG.info("image {} stays: {}", image.id(), e.getMessage());
+            return false;
+        }
+        if (store.find(image.id()).isPresent()) {
+            store.remove(image.id());
+            store.sweep();
+        }
+        return true;
+    }
+
+    /// Of the engine's disk or the store's, whichever is fuller, as `df` counts.
+    private double fullness() throws IOException, InterruptedException {
+        if (engineFolder == null) {
+            engineFolder = engine.images().folder();
+        }
+        return Math.max(fullness(engineFolder), fullness(folder));
+    }
+
+    private static double fullness(Path path) throws IOException {
+        if (!Files.exists(path)) {
+            return 0;
+        }
+        FileStore disk = Files.getFileStore(path);
+        double used = (double) (disk.getTotalSpace() - disk.getUnallocatedSpace());
+        return used / Math.max(1, used + (double) disk.getUsableSpace());
+    }
+}

@@ -1,0 +1,146 @@
+package belt.agent.image;
+
+import belt.api.Message;
+import belt.core.Backoff;
+import belt.core.BeltException;
+import belt.core.Deadline;
+import belt.core.image.ClusterImage;
+import belt.model.NodeId;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Brings images from other nodes into the store: asks the leader for a source, fetches the blobs that are missing, and goes to the next
+/// source if one fails. Thread-safe.
+final class ImageFetcher {
+    private static final Logger LOG = LoggerFactory.getLogger(ImageFetcher.class);
+
+    /// After so many sources that it could not connect to, a node takes itself to be behind a firewall.
+    private static final int MAX_UNREACHED = 2;
+
+    /// How long a source may take to appear or come back: the report of a new image may be on its way, or beltd may be restarting.
+    private static final Duration GRACE = Duration.ofSeconds(10);
+
+    /// Connects to the node that the leader has named.
+    @FunctionalInterface
+    interface Dialer {
+        BlobSource dial(Message.ImageSource source) throws InterruptedException;
+    }
+
+    private final ImageStore store;
+    private final LeaderQuestions leader;
+    private final Dialer dialer;
+    private final Runnable changed;
+    private final Set<String> fetching = ConcurrentHashMap.newKeySet();
+    private final KeyedLocks images = new KeyedLocks();
+    private final KeyedLocks blobs = new KeyedLocks();
+
+    /// @param changed called when {@link #fetching} has changed
+    ImageFetcher(ImageStore store, LeaderQuestions leader, Dialer dialer, Runnable changed) {
+        this.store = store;
+        this.leader = leader;
+        this.dialer = dialer;
+        this.changed = changed;
+    }
+
+    List<String> fetching() {
+        return List.copyOf(fetching);
+    }
+
+    /// The image in the store, fetched if it is missing. Within {@link ImageStore#using}.
+    ///
+    /// @throws BeltException.NotFound if no node delivers it
+    ImageStore.Stored require(String digest) throws IOException, InterruptedException {
+        return images.with(
+                digest,
+                () -> {
+                    Optional<ImageStore.Stored> here = store.find(digest);
+                    if (here.isPresent()) {
+                        return here.get();
+                    }
+                    fetching.add(digest);
+                    try {
+                        return fetch(digest);
+                    } finally {
+                        fetching.remove(digest);
+                        changed.run();
+                    }
+                });
+    }
+
+    private ImageStore.Stored fetch(String digest) throws IOException, InterruptedException {
+        var failed = new ArrayList<NodeId>();
+        var backoff = new Backoff(Duration.ofMillis(20), Duration.ofMillis(500));
+        int unreached = 0;
+        String reason = "no connected node has it";
+        Deadline grace = null;
+        while (true) {
+            boolean managersOnly = unreached >= MAX_UNREACHED;
+            Message.ImageSource source =
+                    leader.require(
+                            number -> new Message.FindImage(number, digest, failed, managersOnly),
+                            Message.ImageSource.class,
+                            _ -> true);
+            NodeId node = source.node();
+            if (node == null && source.later()) {
+                Deadline.in(GRACE).pause(backoff.next());
+            } else if (node == null) {
+                grace = grace == null ? Deadline.in(GRACE) : grace;
+                if (!grace.pause(backoff.next())) {
+                    throw new BeltException.NotFound(
+                            NodeImageProblem.UNAVAILABLE,
+                            "image "
+                                    + ClusterImage.shortId(digest)
+                                    + " cannot be fetched: "
+                                    + reason);
+                }
+                failed.clear();
+                unreached = 0;
+            } else {
+                try (BlobSource connected = dialer.dial(source)) {
+                    return fetchFrom(connected, digest);
+                } catch (BlobSource.Failed
+                        | BeltException.Unreachable
+                        | BeltException.MissingCredentials e) {
+                    unreached += e instanceof BlobSource.Failed ? 0 : 1;
+                    reason =
+                            "node " + node.value() + " at " + source.host() + ": " + e.getMessage();
+                    LOG.warn("fetching image {} failed: {}", digest, reason);
+                    failed.add(node);
+                }
+            }
+        }
+    }
+
+    private ImageStore.Stored fetchFrom(BlobSource source, String digest)
+            throws IOException, InterruptedException {
+        fetchBlob(source, digest);
+        int fetched = 0;
+        List<String> layers = ImageConfig.parse(store.blobs().document(digest)).layers();
+        for (String layer : layers) {
+            fetched += fetchBlob(source, layer) ? 1 : 0;
+        }
+        LOG.info("fetched image {}: {} of {} layers were missing", digest, fetched, layers.size());
+        return store.add(digest);
+    }
+
+    /// @return whether it was missing
+    private boolean fetchBlob(BlobSource source, String blob)
+            throws IOException, InterruptedException {
+        return blobs.with(
+                blob,
+                () -> {
+                    boolean missing = !store.blobs().has(blob);
+                    if (missing) {
+                        source.fetch(blob, store.blobs());
+                    }
+                    return missing;
+                });
+    }
+}

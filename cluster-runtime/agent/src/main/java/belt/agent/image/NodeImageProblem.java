@@ -1,0 +1,30 @@
+package belt.agent.image;
+
+import belt.core.ProblemCode;
+
+/// Why a node does not have an image of the cluster.
+public enum NodeImageProblem implements ProblemCode {
+    UNAVAILABLE(
+            "image.unavailable",
+            "Look at belt image ls, and deploy or push the image again if no node has it"),
+    BAD_ARCHIVE("image.bad-archive", "Write the archive with docker save, for one image"),
+    DISK_FULL("image.disk-full", "Free room on the node's disk");
+
+    private final String id;
+    private final String fix;
+
+    NodeImageProblem(String id, String fix) {
+        this.id = id;
+        this.fix = fix;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public String fix() {
+        return fix;
+    }
+}

@@ -1,0 +1,218 @@
+package belt.agent.image;
+
+import belt.api.Message;
+import belt.core.BeltException;
+import belt.core.Deadline;
+import belt.core.Secret;
+import belt.core.image.ClusterImage;
+import belt.engine.DockerEngine;
+import belt.model.ImageStatus;
+import belt.model.ImageSummary;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The cluster's own images on a node with an engine: for its tasks, and for the operator. Thread-safe.
+public final class NodeImages {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeImages.class);
+    private static final Duration COLLECTION_INTERVAL = Duration.ofSeconds(10);
+
+    private final DockerEngine engine;
+    private final Path folder;
+    private final InstantSource clock;
+    private final KeyedLocks loads = new KeyedLocks();
+    private volatile @Nullable Member member;
+
+    private record Member(ImageExchange exchange, Thread collector) {}
+
+    public NodeImages(DockerEngine engine, Path folder, InstantSource clock) {
+        this.engine = engine;
+        this.folder = folder;
+        this.clock = clock;
+    }
+
+    /// The node has become a member.
+    public void join(ImageExchange.Membership node) {
+        leave();
+        var exchange = new ImageExchange(node, folder, clock);
+        var collector = new ImageCollector(engine, exchange.store(), exchange.leader(), folder);
+        member =
+                new Member(
+                        exchange,
+                        Thread.ofVirtual().name("image-collector").start(() -> collect(collector)));
+    }
+
+    /// The node is no member any more, or stops. Its images stay.
+    public void leave() {
+        Member former = member;
+        member = null;
+        if (former != null) {
+            former.collector().interrupt();
+            former.exchange().close();
+        }
+    }
+
+    /// Empty while the node is no member.
+    public Optional<ImageExchange> findExchange() {
+        return Optional.ofNullable(member).map(Member::exchange);
+    }
+
+    private ImageExchange exchange() {
+        return findExchange()
+                .orElseThrow(() ->
+                        new BeltException.Unreachable(
+                                NodeImageProblem.UNAVAILABLE, "this node is in no cluster"));
+    }
+
+    private static void collect(ImageCollector collector) {
+        try {
+            while (Deadline.in(COLLECTION_INTERVAL).pause(COLLECTION_INTERVAL)) {
+                try {
+                    collector.look();
+                } catch (BeltException.Unreachable e) {
+                    LOG.debug("no images are removed: {}", e.getMessage());
+                } catch (IOException | RuntimeException e) { // outermost frame of this thread
+                    LOG.warn("removing unused images failed: {}", e.toString());
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Puts an image into the engine, under {@link ClusterImage#engineName}.
+    ///
+    /// @throws BeltException.NotFound if the cluster does not have it
+    public void provide(ClusterImage image) throws InterruptedException {
+        if (image.digest().isEmpty()) {
+            ClusterImage pinned = image.pinned(require(image.name()).digest());
+            provide(pinned);
+            engine.images().tag(pinned.engineName(), image.engineName());
+            return;
+        }
+        ImageExchange exchange = exchange();
+        using(
+                NodeImageProblem.UNAVAILABLE,
+                () ->
+                        loads.with(
+                                image.digest(),
+                                () -> {
+                                    if (engine.findImage(image.engineName()).isEmpty()) {
+                                        new ImageLoader(
+                                                        engine,
+                                                        exchange.store(),
+                                                        exchange.fetcher())
+                                                .load(image);
+                                    }
+                                    return true;
+                                }));
+    }
+
+    /// Builds an image, and keeps it.
+    ///
+    /// @return its digest
+    /// @see EngineImages#build
+    public String build(Map<String, String> options, InputStream context, Consumer<String> output)
+            throws InterruptedException {
+        return using(
+                NodeImageProblem.BAD_ARCHIVE,
+                () -> adopt(engine.images().build(options, context, output)));
+    }
+
+    /// Pulls an image from its registry, and keeps it.
+    ///
+    /// @param login as a client sent it; null if none
+    /// @return its digest
+    public String pull(String reference, @Nullable Secret login) throws InterruptedException {
+        return using(
+                NodeImageProblem.BAD_ARCHIVE,
+                () -> {
+                    engine.pull(reference, login);
+                    return adopt(engine.findImage(reference).orElse(reference));
+                });
+    }
+
+    private String adopt(String id) throws IOException, InterruptedException {
+        ImageStore store = exchange().store();
+        return store.find(id).isPresent()
+                ? id
+                : engine.images().save(id, archive -> ImageArchive.read(archive, store)).digest();
+    }
+
+    /// Keeps the image of an archive. The engine does not see it until a task needs it.
+    ///
+    /// @return its digest
+    public String add(InputStream archive) throws InterruptedException {
+        return using(
+                NodeImageProblem.BAD_ARCHIVE,
+                () -> ImageArchive.read(archive, exchange().store()).digest());
+    }
+
+    /// Gives a pinned image its name, on a manager, which fetches it if another node has it.
+    public void tag(ClusterImage image) throws InterruptedException {
+        ImageExchange exchange = exchange();
+        // later than the name's present use, whatever the clock of the manager that gave it
+        Instant given =
+                list(image.name()).stream()
+                        .flatMap(each -> each.image().tags().stream())
+                        .map(tag -> tag.given().plusMillis(1))
+                        .reduce(clock.instant(), (one, other) -> one.isAfter(other) ? one : other);
+        using(
+                NodeImageProblem.UNAVAILABLE,
+                () -> {
+                    exchange.keep(
+                            image.digest(), List.of(new ImageSummary.Tag(image.name(), given)));
+                    return true;
+                });
+    }
+
+    /// The cluster's images, as the leader knows them.
+    ///
+    /// @param name with host and tag; empty for all
+    public List<ImageStatus> list(String name) throws InterruptedException {
+        return exchange()
+                .leader()
+                .require(
+                        number -> new Message.ListImages(number, name),
+                        Message.ImageList.class,
+                        list -> list.complete() || !name.isEmpty() && !list.images().isEmpty())
+                .images();
+    }
+
+    /// @throws BeltException.NotFound if no image has the name
+    public ImageSummary require(String name) throws InterruptedException {
+        return list(name).stream()
+                .findFirst()
+                .map(ImageStatus::image)
+                .orElseThrow(() ->
+                        new BeltException.NotFound(
+                                NodeImageProblem.UNAVAILABLE, "the cluster has no image " + name));
+    }
+
+    private <T> T using(NodeImageProblem problem, ImageStore.Work<T> work)
+            throws InterruptedException {
+        try {
+            return exchange().store().using(work);
+        } catch (IOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException("work on an image");
+            }
+            throw new BeltException.OperationFailed(
+                    problem,
+                    "the image cannot be stored: "
+                            + Objects.requireNonNullElse(e.getMessage(), "it ends too early"),
+                    e);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package belt.agent.image;
+
+import belt.core.image.ClusterImage;
+import belt.engine.EngineImages;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Decides which images a node can do without.
+final class UnusedImages {
+    private UnusedImages() {}
+
+    /// An image in the engine, in the store, or in both.
+    ///
+    /// @param inEngine null if it is in the store only
+    record Unused(String id, Instant since, EngineImages.@Nullable Listed inEngine) {}
+
+    /// @param needed ids of the images of specs and containers
+    /// @return the oldest first
+    static List<Unused> of(
+            List<EngineImages.Listed> engine, List<ImageStore.Stored> store, Set<String> needed) {
+        var unused = new HashMap<String, Unused>();
+        store.forEach(image ->
+                unused.put(image.digest(), new Unused(image.digest(), image.added(), null)));
+        Set<String> parents =
+                engine.stream().map(EngineImages.Listed::parent).collect(Collectors.toSet());
+        for (EngineImages.Listed image : engine) {
+            if (!parents.contains(image.id()) && isReplaceable(image)) {
+                Unused stored = unused.get(image.id());
+                unused.put(
+                        image.id(),
+                        new Unused(
+                                image.id(),
+                                stored == null ? image.created() : stored.since(),
+                                image));
+            }
+        }
+        unused.keySet().removeAll(needed);
+        return unused.values().stream()
+                .sorted(Comparator.comparing(Unused::since).thenComparing(Unused::id))
+                .toList();
+    }
+
+    /// What somebody has loaded or built on this node under a name may exist nowhere else.
+    private static boolean isReplaceable(EngineImages.Listed image) {
+        return !image.digests().isEmpty()
+                || image.tags().stream().allMatch(tag -> ClusterImage.find(tag).isPresent());
+    }
+}

@@ -1,0 +1,201 @@
+package belt.control.image;
+
+import belt.api.ImageMessage;
+import belt.api.Message;
+import belt.control.dispatcher.NodeLink;
+import belt.model.ImageStatus;
+import belt.model.ImageSummary;
+import belt.model.NodeDescription;
+import belt.model.NodeId;
+import belt.model.NodeState;
+import belt.store.View;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Decides who sends an image to whom, and who keeps it (docs/adr/0180). For one thread.
+final class ImageRouting {
+    /// Copies of an image that a node sends, as long as another one can.
+    static final int MAX_COPIES = 4;
+
+    /// On how many nodes an image is kept.
+    static final int KEEPERS = 3;
+
+    /// A source serves one node at a time, so that this one can soon pass it on; but a slow one holds the others up no longer than this.
+    static final Duration TURN = Duration.ofSeconds(10);
+
+    private static final Duration ORDER_AGAIN = Duration.ofSeconds(30);
+
+    /// How long a new leader expects more reports.
+    private static final Duration SETTLING = Duration.ofSeconds(20);
+
+    private final InstantSource clock;
+    private final Instant settled;
+    private final Map<NodeId, ImageHolder> holders = new HashMap<>();
+
+    ImageRouting(InstantSource clock) {
+        this.clock = clock;
+        this.settled = clock.instant().plus(SETTLING);
+    }
+
+    void received(View view, NodeLink link, ImageMessage.ToLeader message) {
+        if (view.node(link.nodeId()).isEmpty()) {
+            return; // removed, with a certificate that is still valid
+        }
+        ImageHolder node =
+                holders.compute(
+                        link.nodeId(),
+                        (_, known) ->
+                                known != null && known.link.equals(link)
+                                        ? known
+                                        : new ImageHolder(link));
+        switch (message) {
+            case Message.ImageReport report -> node.reported(report);
+            case Message.FindImage request -> link.send(source(view, node, request));
+            case Message.ListImages(long number, String name) -> {
+                List<ImageStatus> images =
+                        new ImageCatalog(holders.values(), view)
+                                .list().stream()
+                                        .filter(each ->
+                                                name.isEmpty()
+                                                        ? node.isManager(view)
+                                                        : each.image().tags().stream()
+                                                                .anyMatch(tag ->
+                                                                        tag.name().equals(name)))
+                                        .toList();
+                link.send(new Message.ImageList(number, images, isComplete(view)));
+            }
+            case Message.ListUsedImages(long number) -> {
+                if (isComplete(view)) { // without an answer a node removes nothing
+                    var catalog = new ImageCatalog(holders.values(), view);
+                    var used = new ArrayList<>(catalog.references());
+                    used.addAll(catalog.wanted(clock.instant()));
+                    link.send(new Message.UsedImages(number, used));
+                }
+            }
+        }
+    }
+
+    void disconnected(NodeLink link) {
+        holders.computeIfPresent(
+                link.nodeId(), (_, known) -> known.link.equals(link) ? null : known);
+    }
+
+    private boolean isComplete(View view) {
+        return clock.instant().isAfter(settled)
+                || view.nodes().stream()
+                        .filter(node -> node.status().state() != NodeState.DOWN)
+                        .filter(node ->
+                                node.description().features().contains(NodeDescription.IMAGES))
+                        .allMatch(node -> holders.containsKey(node.id()));
+    }
+
+    private Message.ImageSource source(View view, ImageHolder asking, Message.FindImage request) {
+        String digest = request.digest();
+        Instant now = clock.instant();
+        asking.incoming.remove(digest);
+        var busy = new HashSet<NodeId>();
+        var able = new ArrayList<ImageHolder>();
+        boolean moreSoon = false;
+        for (ImageHolder each : holders.values()) {
+            ImageHolder.Transfer transfer = each.incoming.get(digest);
+            if (transfer != null && transfer.begun().plus(TURN).isAfter(now)) {
+                busy.add(transfer.source());
+            }
+            if ((transfer != null || each.find(digest).isPresent())
+                    && reaches(view, asking, each, request)) {
+                if (transfer == null) {
+                    able.add(each);
+                }
+                moreSoon |= transfer != null || each.copiesSent(digest) < MAX_COPIES;
+            }
+        }
+        int limit = moreSoon ? MAX_COPIES : Integer.MAX_VALUE;
+        ImageHolder source =
+                able.stream()
+                        .filter(each ->
+                                !busy.contains(each.id()) && each.copiesSent(digest) < limit)
+                        .min(
+                                Comparator.comparing((ImageHolder each) ->
+                                                !each.site(view).equals(asking.site(view)))
+                                        .thenComparing(each -> each.copiesSent(digest))
+                                        .thenComparing(each -> each.isManager(view)))
+                        .orElse(null);
+        if (source == null) {
+            return new Message.ImageSource(
+                    request.number(),
+                    null,
+                    "",
+                    0,
+                    moreSoon || !able.isEmpty() || !isComplete(view));
+        }
+        source.sent.merge(digest, 1, Integer::sum);
+        asking.incoming.put(digest, new ImageHolder.Transfer(source.id(), now));
+        return new Message.ImageSource(
+                request.number(),
+                source.id(),
+                source.report().host(),
+                source.report().port(),
+                false);
+    }
+
+    /// Every node reaches the managers; workers are reached only within their site.
+    private static boolean reaches(
+            View view, ImageHolder asking, ImageHolder source, Message.FindImage request) {
+        if (source.id().equals(asking.id()) || request.failed().contains(source.id())) {
+            return false;
+        }
+        boolean listens =
+                source.report().port() > 0
+                        || source.held().isEmpty(); // the port opens with the first image
+        return source.isManager(view)
+                || !request.managersOnly()
+                        && listens
+                        && source.site(view).equals(asking.site(view));
+    }
+
+    /// Has the images that are in use or fresh kept by enough nodes: managers first, then those that have them anyway.
+    void replicate(View view) {
+        holders.keySet().removeIf(id -> view.node(id).isEmpty());
+        if (holders.values().stream().allMatch(each -> each.held().isEmpty())
+                || !isComplete(view)) {
+            return;
+        }
+        Instant now = clock.instant();
+        holders.values()
+                .forEach(each ->
+                        each.ordered.values().removeIf(at -> at.plus(ORDER_AGAIN).isBefore(now)));
+        var catalog = new ImageCatalog(holders.values(), view);
+        Set<String> wanted = catalog.wanted(now);
+        catalog.list().stream()
+                .map(ImageStatus::image)
+                .filter(image -> wanted.contains(image.digest()))
+                .forEach(image ->
+                        holders.values().stream()
+                                .sorted(
+                                        Comparator.comparing(
+                                                        (ImageHolder each) -> !each.isManager(view))
+                                                .thenComparing(
+                                                        each -> each.find(image.digest()).isEmpty())
+                                                .thenComparing(each -> each.id().value()))
+                                .limit(KEEPERS)
+                                .forEach(keeper -> order(keeper, image, now)));
+    }
+
+    private static void order(ImageHolder keeper, ImageSummary image, Instant now) {
+        if (keeper.find(image.digest())
+                .filter(own -> own.tags().containsAll(image.tags()))
+                .isPresent()) {
+            keeper.ordered.remove(image.digest());
+        } else if (keeper.ordered.putIfAbsent(image.digest(), now) == null) {
+            keeper.link.send(new Message.KeepImage(image));
+        }
+    }
+}

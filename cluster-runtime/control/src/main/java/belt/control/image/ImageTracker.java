@@ -1,0 +1,79 @@
+package belt.control.image;
+
+import belt.api.ImageMessage;
+import belt.control.dispatcher.NodeLink;
+import belt.core.Deadline;
+import belt.store.Store;
+import belt.store.View;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The leader's end of the messages about images. It writes nothing to the store: nodes report again to the next leader. One thread
+/// owns the state.
+public final class ImageTracker implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ImageTracker.class);
+    private static final Duration REPLICATION_INTERVAL = Duration.ofSeconds(2);
+
+    private final Store store;
+    private final ImageRouting routing;
+    private final BlockingQueue<Consumer<View>> inbox = new LinkedBlockingQueue<>();
+    private final Thread thread = Thread.ofVirtual().name("image-tracker").unstarted(this::run);
+
+    public ImageTracker(Store store, InstantSource clock) {
+        this.store = store;
+        this.routing = new ImageRouting(clock);
+    }
+
+    public void start() {
+        thread.start();
+    }
+
+    /// Does not block.
+    public void received(NodeLink link, ImageMessage.ToLeader message) {
+        inbox.add(view -> routing.received(view, link, message));
+    }
+
+    /// Does not block.
+    public void disconnected(NodeLink link) {
+        inbox.add(_ -> routing.disconnected(link));
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                Deadline next = Deadline.in(REPLICATION_INTERVAL);
+                while (!next.passed()) {
+                    Consumer<View> work = inbox.poll(next.left().toNanos(), TimeUnit.NANOSECONDS);
+                    if (work != null) {
+                        withView(work);
+                    }
+                }
+                withView(routing::replicate);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void withView(Consumer<View> work) {
+        try {
+            store.read(view -> {
+                work.accept(view);
+                return true;
+            });
+        } catch (RuntimeException e) { // outermost frame of this thread
+            LOG.error("tracking images failed", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

@@ -1,0 +1,216 @@
+package belt.control.image;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.api.ImageMessage;
+import belt.api.Message;
+import belt.control.Specs;
+import belt.control.SteppedCluster;
+import belt.control.dispatcher.NodeLink;
+import belt.model.Availability;
+import belt.model.ImageSummary;
+import belt.model.Location;
+import belt.model.Node;
+import belt.model.NodeId;
+import belt.model.NodeSpec;
+import belt.model.Role;
+import belt.model.ServiceId;
+import belt.model.ServiceSpec;
+import belt.store.View;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ImageRoutingTest {
+    private static final String ONE = "sha256:" + "1".repeat(64);
+    private static final String TWO = "sha256:" + "2".repeat(64);
+    private static final String THREE = "sha256:" + "3".repeat(64);
+
+    private final SteppedCluster cluster = new SteppedCluster();
+    private final ImageRouting routing = new ImageRouting(cluster.clock);
+
+    private final class Member implements NodeLink {
+        final List<Message> got = new ArrayList<>();
+        final NodeId id;
+
+        Member(Role role, String site) {
+            Node node = Specs.node("node" + cluster.alive.size());
+            id =
+                    cluster.join(
+                                    new Node(
+                                            node.id(),
+                                            0,
+                                            node.meta(),
+                                            new NodeSpec("", Map.of(), role, Availability.ACTIVE),
+                                            role,
+                                            node.membership(),
+                                            node.description()
+                                                    .withLink(new Location(site, ""), 1500),
+                                            node.status(),
+                                            null))
+                            .id();
+            has();
+        }
+
+        Member has(ImageSummary... images) {
+            tell(new Message.ImageReport("host", 7947, List.of(images), List.of()));
+            return this;
+        }
+
+        void tell(ImageMessage.ToLeader message) {
+            withView(view -> routing.received(view, this, message));
+        }
+
+        Message.ImageSource find(boolean managersOnly, NodeId... failed) {
+            tell(new Message.FindImage(1, ONE, List.of(failed), managersOnly));
+            return (Message.ImageSource) got.removeLast();
+        }
+
+        @Override
+        public NodeId nodeId() {
+            return id;
+        }
+
+        @Override
+        public String remoteAddress() {
+            return "host";
+        }
+
+        @Override
+        public void send(Message message) {
+            got.add(message);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private void withView(Consumer<View> work) {
+        cluster.store.read(view -> {
+            work.accept(view);
+            return true;
+        });
+    }
+
+    private Member manager() {
+        return new Member(Role.MANAGER, "");
+    }
+
+    private Member worker() {
+        return new Member(Role.WORKER, "");
+    }
+
+    private ImageSummary image(String digest, String... tags) {
+        cluster.clock.advance(Duration.ofSeconds(1));
+        return new ImageSummary(
+                digest,
+                Stream.of(tags)
+                        .map(tag ->
+                                new ImageSummary.Tag(
+                                        "belt.internal/" + tag, cluster.clock.instant()))
+                        .toList(),
+                "amd64",
+                1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 5", "300, 9"})
+    void copiesDoubleWithEachRoundAndNoNodeSendsMoreThanFour(int count, int mostRounds) {
+        ImageSummary image = image(ONE);
+        manager().has(image);
+        var waiting = new ArrayList<>(Stream.generate(this::worker).limit(count).toList());
+        var sent = new HashMap<NodeId, Integer>();
+        for (int round = 0; round < mostRounds; round++) {
+            var served = new ArrayList<Member>();
+            for (Member each : waiting) {
+                Message.ImageSource source = each.find(false);
+                if (source.node() == null) {
+                    assertThat(source.later()).isTrue();
+                } else {
+                    sent.merge(source.node(), 1, Integer::sum);
+                    served.add(each);
+                }
+            }
+            served.forEach(each -> each.has(image));
+            waiting.removeAll(served);
+        }
+        assertThat(waiting).isEmpty();
+        assertThat(Collections.max(sent.values())).isEqualTo(4);
+    }
+
+    @Test
+    void aSlowReceiverHoldsItsSourceForOneTurn() {
+        Member source = manager().has(image(ONE));
+        assertThat(worker().find(false).node()).isEqualTo(source.id);
+        Member next = worker();
+        assertThat(next.find(false).node()).isNull();
+        cluster.clock.advance(ImageRouting.TURN);
+        assertThat(next.find(false).node()).isEqualTo(source.id);
+    }
+
+    @Test
+    void nodesThatReachNoWorkerGetEveryCopyFromAManager() {
+        Member source = manager().has(image(ONE));
+        for (int i = 0; i < 10; i++) {
+            Member walled = i % 2 == 0 ? worker() : new Member(Role.WORKER, "site" + i);
+            assertThat(walled.find(i % 2 == 0).node()).isEqualTo(source.id);
+            walled.has(image(ONE));
+        }
+    }
+
+    @Test
+    void thereIsNoSourceOnceAllHaveFailedOrGone() {
+        Member failed = manager().has(image(ONE));
+        routing.disconnected(worker().has(image(ONE)));
+        assertThat(worker().find(false, failed.id))
+                .isEqualTo(new Message.ImageSource(1, null, "", 0, false));
+    }
+
+    @Test
+    void aNameIsTheLatestThatAManagerGave() {
+        Member asking = manager().has(image(ONE, "shop:1"));
+        manager().has(image(TWO, "shop:1"));
+        worker().has(image(THREE, "shop:1"));
+        asking.tell(new Message.ListImages(1, "belt.internal/shop:1"));
+        assertThat(((Message.ImageList) asking.got.removeLast()).images())
+                .extracting(each -> each.image().digest())
+                .containsExactly(TWO);
+    }
+
+    @Test
+    void thePresentAndThePreviousSpecKeepTheirImagesOnThreeNodes() {
+        Member holder =
+                manager().has(image(ONE, "shop:1"), image(TWO, "shop:2"), image(THREE, "shop:3"));
+        Member other = manager();
+        List<Member> workers = List.of(worker(), worker(), worker());
+        ServiceSpec spec = Specs.replicated("shop", 1);
+        ServiceId shop = cluster.create(Specs.withImage(spec, "belt.internal/shop@" + ONE));
+        cluster.update(shop, Specs.withImage(spec, "belt.internal/shop@" + TWO));
+        cluster.update(shop, Specs.withImage(spec, "nginx:1"));
+        assertThat(used(holder)).contains("nginx:1", TWO, THREE).doesNotContain(ONE);
+        cluster.clock.advance(ImageCatalog.FRESH);
+        assertThat(used(holder)).contains("nginx:1", TWO).doesNotContain(ONE, THREE);
+
+        withView(routing::replicate);
+        withView(routing::replicate);
+        assertThat(holder.got).isEmpty();
+        assertThat(other.got)
+                .extracting(each -> ((Message.KeepImage) each).image().digest())
+                .containsExactly(TWO);
+        assertThat(workers.stream().flatMap(each -> each.got.stream()))
+                .containsExactlyElementsOf(other.got);
+    }
+
+    private static List<String> used(Member node) {
+        node.tell(new Message.ListUsedImages(1));
+        return ((Message.UsedImages) node.got.removeLast()).references();
+    }
+}

@@ -1,0 +1,122 @@
+package belt.core.tar;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+
+/// Writes a tar archive (POSIX pax) to a stream. Every entry belongs to root.
+public final class TarOutput {
+    static final int BLOCK = 512;
+    private static final int NAME_BYTES = 100;
+    private static final long MAX_OCTAL = 077_777_777_777L;
+
+    private final OutputStream out;
+
+    public TarOutput(OutputStream out) {
+        this.out = out;
+    }
+
+    public void folder(String name, int mode, Instant changed) throws IOException {
+        entry(name + "/", '5', mode, 0, changed, "");
+    }
+
+    public void link(String name, String target, Instant changed) throws IOException {
+        entry(name, '2', 0777, 0, changed, target);
+    }
+
+    /// A small file that was never on a disk.
+    public void file(String name, byte[] content) throws IOException {
+        file(name, 0644, Instant.EPOCH, content.length, new ByteArrayInputStream(content));
+    }
+
+    /// @throws IOException also if the content has another size
+    public void file(String name, int mode, Instant changed, long sizeBytes, InputStream content)
+            throws IOException {
+        entry(name, '0', mode, sizeBytes, changed, "");
+        if (content.transferTo(out) != sizeBytes) {
+            throw new IOException(name + " changed while it was read");
+        }
+        pad(sizeBytes);
+    }
+
+    /// Ends the archive, and leaves the stream open.
+    public void finish() throws IOException {
+        out.write(new byte[2 * BLOCK]);
+        out.flush();
+    }
+
+    private void entry(String name, char type, int mode, long size, Instant changed, String target)
+            throws IOException {
+        String extended =
+                (fits(name) ? "" : extension("path", name))
+                        + (fits(target) ? "" : extension("linkpath", target))
+                        + (size <= MAX_OCTAL ? "" : extension("size", Long.toString(size)));
+        if (!extended.isEmpty()) {
+            byte[] records = bytes(extended);
+            header("extended", 'x', 0644, records.length, Instant.EPOCH, "");
+            out.write(records);
+            pad(records.length);
+        }
+        header(name, type, mode, size, changed, target);
+    }
+
+    private static boolean fits(String text) {
+        return bytes(text).length <= NAME_BYTES;
+    }
+
+    /// The length at a record's beginning counts its own digits.
+    private static String extension(String key, String value) {
+        String rest = " " + key + "=" + value + "\n";
+        int length = bytes(rest).length;
+        int digits = Integer.toString(length).length();
+        return (length + Integer.toString(length + digits).length()) + rest;
+    }
+
+    private void header(String name, char type, int mode, long size, Instant changed, String target)
+            throws IOException {
+        byte[] block = new byte[BLOCK];
+        text(block, 0, name);
+        octal(block, 100, 7, mode);
+        octal(block, 108, 7, 0);
+        octal(block, 116, 7, 0);
+        octal(block, 124, 11, Math.min(size, MAX_OCTAL));
+        octal(block, 136, 11, Math.clamp(changed.getEpochSecond(), 0, MAX_OCTAL));
+        block[156] = (byte) type;
+        text(block, 157, target);
+        text(block, 257, "ustar");
+        text(block, 263, "00");
+        block[155] = ' ';
+        octal(block, 148, 6, checksum(block));
+        out.write(block);
+    }
+
+    /// The field of the sum itself counts as blanks.
+    static int checksum(byte[] header) {
+        int sum = 0;
+        for (int i = 0; i < BLOCK; i++) {
+            sum += i >= 148 && i < 156 ? ' ' : header[i] & 0xff;
+        }
+        return sum;
+    }
+
+    private static void text(byte[] block, int at, String text) {
+        byte[] bytes = bytes(text);
+        System.arraycopy(bytes, 0, block, at, Math.min(bytes.length, NAME_BYTES));
+    }
+
+    private static void octal(byte[] block, int at, int digits, long value) {
+        String number = Long.toOctalString(value);
+        text(block, at, "0".repeat(digits - number.length()) + number);
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void pad(long size) throws IOException {
+        out.write(new byte[Math.floorMod(-size, BLOCK)]);
+    }
+}

@@ -1,0 +1,47 @@
+package belt.daemon.api;
+
+import belt.agent.image.NodeImages;
+import belt.core.Secret;
+import belt.core.image.ClusterImage;
+import belt.http.swarm.node.ClusterImages;
+import belt.model.ImageStatus;
+import belt.model.ImageSummary;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The cluster's own images as the API sees them.
+record DaemonImages(NodeImages images) implements ClusterImages {
+    @Override
+    public List<ImageStatus> list() throws InterruptedException {
+        return images.list("");
+    }
+
+    @Override
+    public ImageSummary require(String name) throws InterruptedException {
+        return images.require(name);
+    }
+
+    @Override
+    public String build(Map<String, String> options, InputStream context, Consumer<String> output)
+            throws InterruptedException {
+        return images.build(options, context, output);
+    }
+
+    @Override
+    public String add(InputStream archive) throws InterruptedException {
+        return images.add(archive);
+    }
+
+    @Override
+    public String pull(String reference, @Nullable Secret login) throws InterruptedException {
+        return images.pull(reference, login);
+    }
+
+    @Override
+    public void tag(ClusterImage image) throws InterruptedException {
+        images.tag(image);
+    }
+}

@@ -1,0 +1,167 @@
+package belt.engine;
+
+import belt.core.BeltException;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// The images of an engine. Archives pass as streams, whatever their size.
+public final class EngineImages {
+    /// An image in the engine, or a step of a build.
+    ///
+    /// @param parent the id of the step before it; empty unless it was built here
+    /// @param digests its names in registries, `nginx@sha256:…`
+    public record Listed(
+            String id, String parent, List<String> tags, List<String> digests, Instant created) {}
+
+    /// Reads an archive.
+    @FunctionalInterface
+    public interface Reader<T> {
+        T read(InputStream archive) throws IOException;
+    }
+
+    private final EngineApi api;
+
+    EngineImages(EngineApi api) {
+        this.api = api;
+    }
+
+    /// Builds with the engine's classic builder. Interrupting the caller ends the build.
+    ///
+    /// @param options the parameters of `POST /build`
+    /// @param output gets what the build prints, in pieces
+    /// @return the image's id
+    /// @throws BeltException.OperationFailed with the engine's message if the build fails
+    public String build(Map<String, String> options, InputStream context, Consumer<String> output)
+            throws InterruptedException {
+        var path = new StringBuilder("/build?version=1&forcerm=1");
+        options.forEach((name, value) ->
+                path.append('&').append(name).append('=').append(EngineApi.encode(value)));
+        var ids = new ArrayList<String>(); // one for each stage
+        follow(
+                api.upload(path.toString(), context),
+                step -> {
+                    if (step.has("stream")) {
+                        output.accept(step.path("stream").asText());
+                    }
+                    if (step.path("aux").has("ID")) {
+                        ids.add(step.path("aux").path("ID").asText());
+                    }
+                });
+        if (ids.isEmpty()) {
+            throw new BeltException.OperationFailed(
+                    EngineProblem.FAILED, "the build made no image");
+        }
+        return ids.getLast();
+    }
+
+    /// Loads an archive as `docker save` writes it.
+    public void load(InputStream archive) throws InterruptedException {
+        follow(api.upload("/images/load?quiet=1", archive), _ -> {});
+    }
+
+    private static void follow(EngineApi.Stream progress, Consumer<JsonNode> steps)
+            throws InterruptedException {
+        try (progress) {
+            var lines =
+                    new BufferedReader(
+                            new InputStreamReader(progress.body(), StandardCharsets.UTF_8));
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                JsonNode step = EngineApi.json().readTree(line);
+                if (step.hasNonNull("error")) {
+                    throw new BeltException.OperationFailed(
+                            EngineProblem.FAILED, step.path("error").asText());
+                }
+                steps.accept(step);
+            }
+        } catch (IOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException("an answer of the engine");
+            }
+            throw new BeltException.OperationFailed(
+                    EngineProblem.FAILED, "the engine's answer broke off", e);
+        }
+    }
+
+    /// Reads an image as `docker save` writes it.
+    public <T> T save(String id, Reader<T> reader) throws IOException, InterruptedException {
+        try (EngineApi.Stream archive = api.stream("GET", "/images/" + id + "/get", Map.of())) {
+            return reader.read(archive.body());
+        }
+    }
+
+    /// @param name with a tag
+    public void tag(String id, String name) throws InterruptedException {
+        int colon = name.lastIndexOf(':');
+        api.post(
+                "/images/"
+                        + id
+                        + "/tag?repo="
+                        + EngineApi.encode(name.substring(0, colon))
+                        + "&tag="
+                        + EngineApi.encode(name.substring(colon + 1)),
+                null);
+    }
+
+    /// All images, with the steps of builds.
+    public List<Listed> list() throws InterruptedException {
+        var all = new ArrayList<Listed>();
+        for (JsonNode each : api.get("/images/json?all=1")) {
+            all.add(
+                    new Listed(
+                            each.path("Id").asText(),
+                            each.path("ParentId").asText(),
+                            names(each.path("RepoTags")),
+                            names(each.path("RepoDigests")),
+                            Instant.ofEpochSecond(each.path("Created").asLong())));
+        }
+        return all;
+    }
+
+    private static List<String> names(JsonNode list) {
+        var names = new ArrayList<String>();
+        list.forEach(each -> names.add(each.asText()));
+        names.removeIf(name -> name.startsWith("<none>"));
+        return names;
+    }
+
+    /// The ids of the images of all containers, running or not.
+    public Set<String> ofContainers() throws InterruptedException {
+        var ids = new HashSet<String>();
+        api.get("/containers/json?all=1").forEach(each -> ids.add(each.path("ImageID").asText()));
+        return ids;
+    }
+
+    /// Removes an image with all its names.
+    ///
+    /// @throws BeltException.Conflict if a container or another image needs it
+    public void remove(Listed image) throws InterruptedException {
+        for (String name :
+                Stream.of(image.tags(), image.digests(), List.of(image.id()))
+                        .flatMap(List::stream)
+                        .toList()) {
+            try {
+                api.delete("/images/" + name);
+            } catch (BeltException.NotFound _) {
+                // it went with its last tag
+            }
+        }
+    }
+
+    /// Where the engine keeps its data.
+    public Path folder() throws InterruptedException {
+        return Path.of(api.get("/info").path("DockerRootDir").asText());
+    }
+}

@@ -1,0 +1,164 @@
+package belt.http.swarm.image;
+
+import belt.core.Secret;
+import belt.core.image.ClusterImage;
+import belt.http.check.ImageName;
+import belt.http.json.JsonWriter;
+import belt.http.server.ApiError;
+import belt.http.server.Exchange;
+import belt.http.server.Permission;
+import belt.http.server.Router;
+import belt.http.swarm.node.ClusterImages;
+import belt.http.swarm.node.LocalNode;
+import belt.model.ImageStatus;
+import belt.model.ImageSummary;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// `/belt/v1/images`, and the answers that a registry would give for these images, by which Docker's client pins them too.
+public final class ClusterImagesApi {
+    private static final String PATH = "/belt/v1/images";
+    private static final List<String> BUILD_OPTIONS =
+            List.of(
+                    "dockerfile",
+                    "target",
+                    "buildargs",
+                    "labels",
+                    "networkmode",
+                    "nocache",
+                    "pull");
+
+    private final LocalNode local;
+
+    public ClusterImagesApi(LocalNode local) {
+        this.local = local;
+    }
+
+    /// Before the route for all other registries.
+    public void addTo(Router router) {
+        router.on(Permission.READ, "GET", PATH, (exchange, _) -> list(exchange))
+                .on(Permission.DEPLOY, "POST", PATH + "/build", (exchange, _) -> build(exchange))
+                .on(Permission.DEPLOY, "POST", PATH + "/load", (exchange, _) -> load(exchange))
+                .on(Permission.DEPLOY, "POST", PATH + "/pull", (exchange, _) -> pull(exchange))
+                .on(Permission.DEPLOY, "POST", PATH + "/tag", (exchange, _) -> tag(exchange))
+                .on(
+                        Permission.DEPLOY,
+                        "GET",
+                        "/distribution/" + ClusterImage.HOST + "/{name...}/json",
+                        this::distribution);
+    }
+
+    private ClusterImages images() {
+        return local.images()
+                .orElseThrow(
+                        () -> ApiError.unavailable("this node has no engine, and keeps no images"));
+    }
+
+    private ClusterImages ofManager() {
+        if (!local.facts().manager()) {
+            throw ApiError.unavailable(
+                    "This node is not a swarm manager. Only managers list and name the cluster's images.");
+        }
+        return images();
+    }
+
+    private static ClusterImage name(String text) {
+        return ClusterImage.find(text)
+                .orElseThrow(() ->
+                        ApiError.badRequest(
+                                "'" + text + "' is not the name of an image of the cluster"));
+    }
+
+    private void list(Exchange exchange) throws IOException, InterruptedException {
+        List<ImageStatus> all = ofManager().list();
+        exchange.longJson(200, json -> json.array(all, (w, each) -> w.object(o -> write(o, each))));
+    }
+
+    private static void write(JsonWriter json, ImageStatus status) {
+        ImageSummary image = status.image();
+        json.text("Digest", image.digest());
+        json.array("Names", image.tags(), (w, tag) -> w.value(tag.name()));
+        json.text("Architecture", image.architecture());
+        json.number("Size", image.sizeBytes());
+        json.number("Copies", status.copies());
+        json.array("Services", status.services(), JsonWriter::value);
+    }
+
+    private void build(Exchange exchange) throws IOException, InterruptedException {
+        ClusterImages images = images();
+        Map<String, String> options =
+                BUILD_OPTIONS.stream()
+                        .filter(exchange.query()::has)
+                        .collect(Collectors.toMap(name -> name, exchange.query()::text));
+        ProgressReply.of(exchange, (context, output) -> images.build(options, context, output));
+    }
+
+    private void load(Exchange exchange) throws IOException, InterruptedException {
+        ClusterImages images = images();
+        ProgressReply.of(exchange, (archive, _) -> images.add(archive));
+    }
+
+    private void pull(Exchange exchange) throws IOException, InterruptedException {
+        ClusterImages images = images();
+        String reference = exchange.query().text("image");
+        if (!ImageName.isValid(reference)) {
+            throw ApiError.badRequest("'" + reference + "' is not the name of an image");
+        }
+        String login = exchange.header("X-Registry-Auth");
+        ProgressReply.of(
+                exchange,
+                (_, _) -> images.pull(reference, login == null ? null : Secret.of(login)));
+    }
+
+    private void tag(Exchange exchange) throws IOException, InterruptedException {
+        ClusterImages images = ofManager();
+        ClusterImage image = name(exchange.query().text("image"));
+        if (image.digest().isEmpty()) {
+            throw ApiError.badRequest(
+                    image.name() + " lacks the digest of the image that gets this name");
+        }
+        ProgressReply.of(
+                exchange,
+                (_, _) -> {
+                    images.tag(image);
+                    return image.digest();
+                });
+    }
+
+    private void distribution(Exchange exchange, List<String> parts) throws InterruptedException {
+        ClusterImage name = name(ClusterImage.HOST + "/" + parts.getFirst());
+        ImageSummary image =
+                name.digest().isEmpty()
+                        ? images().require(name.name())
+                        : ofManager().list().stream()
+                                .map(ImageStatus::image)
+                                .filter(each -> each.digest().equals(name.digest()))
+                                .findFirst()
+                                .orElseThrow(() ->
+                                        ApiError.notFound(
+                                                "the cluster has no image " + name.digest()));
+        exchange.json(
+                200,
+                json ->
+                        json.object(o -> {
+                            o.object(
+                                    "Descriptor",
+                                    descriptor -> {
+                                        descriptor.text(
+                                                "mediaType",
+                                                "application/vnd.docker.container.image.v1+json");
+                                        descriptor.text("digest", image.digest());
+                                    });
+                            o.array(
+                                    "Platforms",
+                                    List.of(image.architecture()),
+                                    (w, architecture) ->
+                                            w.object(platform -> {
+                                                platform.text("architecture", architecture);
+                                                platform.text("os", "linux");
+                                            }));
+                        }));
+    }
+}

@@ -1,0 +1,36 @@
+package belt.http.swarm.node;
+
+import belt.core.Secret;
+import belt.core.image.ClusterImage;
+import belt.model.ImageStatus;
+import belt.model.ImageSummary;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The images that the cluster keeps itself, on this node. What adds one returns its digest; it has no name until it is tagged.
+public interface ClusterImages {
+    /// On a manager: those of all nodes.
+    List<ImageStatus> list() throws InterruptedException;
+
+    /// @throws belt.core.BeltException.NotFound if no image has the name
+    ImageSummary require(String name) throws InterruptedException;
+
+    /// @param options the parameters of the engine's `POST /build`
+    /// @param output gets what the build prints, in pieces
+    String build(Map<String, String> options, InputStream context, Consumer<String> output)
+            throws InterruptedException;
+
+    /// @param archive as `docker save` writes it
+    String add(InputStream archive) throws InterruptedException;
+
+    /// @param login `X-Registry-Auth`; null if none
+    String pull(String reference, @Nullable Secret login) throws InterruptedException;
+
+    /// On a manager, which fetches the image if another node has it.
+    ///
+    /// @param image pinned
+    void tag(ClusterImage image) throws InterruptedException;
+}
