@@ -20,6 +20,7 @@ import belt.cli.command.compat.gateway.GatewayCommands;
 import belt.cli.command.compat.migrate.ImportCommands;
 import belt.cli.command.dashboard.DashboardCommands;
 import belt.cli.command.history.HistoryCommands;
+import belt.cli.command.image.ImageCommands;
 import belt.cli.command.inventory.InventoryCommands;
 import belt.cli.command.machine.MachineCommands;
 import belt.cli.command.monitor.MonitorCommands;
@@ -170,6 +171,7 @@ public final class Belt {
                         new StackCommands(),
                         new ResourceCommands(),
                         new VolumeCommands(),
+                        new ImageCommands(),
                         new DockerMachineCommands(),
                         new ImportCommands(),
                         new BasicCommands());

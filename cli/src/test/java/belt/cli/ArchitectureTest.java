@@ -135,6 +135,7 @@ class ArchitectureTest extends ArchitectureContract {
                     "ping",
                     "info",
                     "hasImage",
+                    "images",
                     "version",
                     "node",
                     "networkFacts",

@@ -74,6 +74,7 @@ final class CommandLines {
                     cert status
                     cert verify node1
                     operator ls
+                    image ls
                     volume ls
                     node ps node1
                     node inspect node1
@@ -186,6 +187,8 @@ final class CommandLines {
                     stack deploy --detach -c shop.yaml shop
                     stack deploy --detach -c shop.yaml --prune old
                     stack rm old
+                    image push --archive shop.yaml shop:1
+                    image pull nginx:1
                     machine create -d fake --bare box
                     machine env --docker-context box node1
                     machine kill node2

@@ -104,6 +104,12 @@ public final class CannedApi implements AutoCloseable {
                 """);
         answers.put("/belt/v1/logs", "");
         answers.put(
+                "/belt/v1/images",
+"""
+[{"Digest":"sha256:%s","Names":["belt.internal/shop:1"],"Architecture":"amd64","Size":4096,"Copies":2,"Services":["web"]}]\
+"""
+                        .formatted("1".repeat(64)));
+        answers.put(
                 "/belt/v1/claims",
                 """
                 [{"Volume":"data","Version":4,"NodeID":"n1","Hostname":"node1"},{"Volume":"spare","Version":5,"NodeID":"n8","Hostname":"gone"}]\
@@ -273,6 +279,10 @@ public final class CannedApi implements AutoCloseable {
         String path = exchange.getRequestURI().getPath();
         String usual = node == 1 ? "active/manager" : node == 2 ? "active/worker" : "inactive";
         String standing = standings.getOrDefault(node, usual);
+        if (path.startsWith("/belt/v1/images/")) {
+            storeImage(exchange);
+            return;
+        }
         exchange.getRequestBody().readAllBytes();
         if (!method.equals("GET")) {
             synchronized (this) {
@@ -317,6 +327,21 @@ public final class CannedApi implements AutoCloseable {
         } else {
             reply(exchange, 404, "{\"message\":\"no such thing: " + path + "\"}");
         }
+    }
+
+    /// The head comes before the request's body.
+    private void storeImage(HttpExchange exchange) throws IOException {
+        synchronized (this) {
+            changes.add("POST " + exchange.getRequestURI().getPath());
+        }
+        exchange.sendResponseHeaders(200, 0);
+        exchange.getResponseBody().flush();
+        exchange.getRequestBody().readAllBytes();
+        exchange.getResponseBody()
+                .write(
+                        ("{\"Digest\":\"sha256:" + "1".repeat(64) + "\"}")
+                                .getBytes(StandardCharsets.UTF_8));
+        exchange.close();
     }
 
     private synchronized boolean isRepaired() {

@@ -7,11 +7,14 @@ import belt.client.NodeSummary;
 import belt.client.OperatorSummary;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
+import belt.client.link.Upload;
 import belt.core.Secret;
+import belt.core.image.ClusterImage;
 import belt.operations.state.Access;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /// Every change that operations make over a node's API. No other class calls the client's changing methods
@@ -124,6 +127,26 @@ public record ApiChanges(ClusterClient client, Access access) {
     /// As {@link ClusterClient#changeService(String, UnaryOperator, Secret)}.
     public void changeService(String name, UnaryOperator<JsonObject> change, Secret login) {
         changing("change service " + name).changeService(name, change, login);
+    }
+
+    /// As {@link ClusterClient#buildImage}.
+    public String buildImage(Map<String, String> options, Upload context, Consumer<String> output) {
+        return changing("build an image").buildImage(options, context, output);
+    }
+
+    /// As {@link ClusterClient#loadImage}.
+    public String loadImage(Upload archive, Consumer<String> output) {
+        return changing("store an image").loadImage(archive, output);
+    }
+
+    /// As {@link ClusterClient#pullImage}.
+    public String pullImage(String image, Secret login, Consumer<String> output) {
+        return changing("pull image " + image).pullImage(image, login, output);
+    }
+
+    /// As {@link ClusterClient#tagImage}.
+    public void tagImage(ClusterImage image, Consumer<String> output) {
+        changing("name image " + image.name()).tagImage(image, output);
     }
 
     /// As {@link ClusterClient#createNetwork}.

@@ -360,11 +360,14 @@ public final class Apis implements Connections.Kept {
     }
 
     private Optional<Machine> active() {
-        return cluster.activeHost()
-                .flatMap(name ->
-                        cluster.inventory().machines().stream()
-                                .filter(machine -> machine.name().equals(name))
-                                .findFirst());
+        return cluster.activeHost().flatMap(this::findMachine);
+    }
+
+    /// The machine of this name in the cluster's inventory.
+    public Optional<Machine> findMachine(String name) {
+        return cluster.inventory().machines().stream()
+                .filter(machine -> machine.name().equals(name))
+                .findFirst();
     }
 
     /// Whether a machine is reachable, but refuses connections to its API's port: beltd does not run, or has no certificate.

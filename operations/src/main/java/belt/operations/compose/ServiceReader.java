@@ -27,9 +27,14 @@ final class ServiceReader {
     Map<String, Object> read(String name, YamlNode part) {
         var service = new LinkedHashMap<String, Object>();
         if (!part.isNull()) {
-            drop("", (Map<?, ?>) ServiceKeys.ALL.read(part), service);
-            part.entriesBesides("x-", List.of())
-                    .forEach((key, value) -> remember(name, key, value));
+            Map<String, Object> read = Layer.copy(ServiceKeys.ALL.read(part));
+            Map<String, YamlNode> given = part.entriesBesides("x-", List.of());
+            for (String key : BuildKeys.PENDING) {
+                read.computeIfPresent(
+                        key, (_, _) -> BuildKeys.read(project, key, part.require(given, key)));
+            }
+            drop("", read, service);
+            given.forEach((key, value) -> remember(name, key, value));
         }
         service.remove("extends");
         places.put(name, part.where());
@@ -140,14 +145,12 @@ final class ServiceReader {
     }
 
     /// What a service needs to run at all.
-    static BeltException withoutImage(String place, String name, boolean built, Set<String> unset) {
+    static BeltException withoutImage(String place, String name, Set<String> unset) {
         return new BeltException.InvalidInput(
                         YamlProblem.MISSING_KEY, place + ": service " + name + " has no image")
                 .withDetail(
-                        built
-                                ? "nodes run images and build none: build it, push it, and name it with image:"
-                                : unset.isEmpty()
-                                        ? "write image: NAME"
-                                        : "not set: " + String.join(", ", unset));
+                        unset.isEmpty()
+                                ? "write image: NAME, or build: FOLDER"
+                                : "not set: " + String.join(", ", unset));
     }
 }

@@ -4,6 +4,7 @@ import belt.client.JsonObject;
 import belt.core.yaml.YamlNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Reads a service that is written with compose's keys outside of a compose file. Nothing is ignored there, and no variable is
@@ -31,9 +32,9 @@ public final class SingleService {
                         new Variables(Tool.STACK, findings, _ -> Optional.empty()),
                         findings);
         var meaning = new ServiceMeaning(project);
-        JsonObject service =
-                JsonObject.of(
-                        meaning.finished(meaning.of(new ServiceReader(project).read(name, part))));
+        Map<String, Object> read = new ServiceReader(project).read(name, part);
+        BuildKeys.ignore(read, findings);
+        JsonObject service = JsonObject.of(meaning.finished(meaning.of(read)));
         if (service.text("restart").equals("no")) {
             findings.ignored().add("restart: no");
         }

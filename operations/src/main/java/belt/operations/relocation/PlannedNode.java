@@ -19,7 +19,7 @@ public record PlannedNode(
         Map<String, String> labels,
         @Nullable NodeSummary present,
         long machineMemoryBytes) {
-    static PlannedNode of(NodeSummary node) {
+    public static PlannedNode of(NodeSummary node) {
         return of(node, node.spec());
     }
 

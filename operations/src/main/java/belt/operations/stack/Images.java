@@ -8,7 +8,9 @@ import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.Secret;
+import belt.core.image.ClusterImage;
 import belt.operations.cluster.HelloSource;
+import belt.operations.image.ImageProblem;
 import belt.operations.invocation.Invocation;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -52,11 +54,14 @@ public final class Images {
                 .forEach((name, spec) -> {
                     String image = spec.text(IMAGE);
                     boolean changed = live.service(name).filter(it -> same(it, spec)).isEmpty();
-                    boolean wanted = when == Resolve.ALWAYS || when == Resolve.CHANGED && changed;
+                    // the cluster answers at once for its own images
+                    boolean due = changed || ClusterImage.find(image).isPresent();
+                    boolean wanted = when == Resolve.ALWAYS || when == Resolve.CHANGED && due;
                     if (wanted
                             && !image.isEmpty()
                             && !ImageName.pinned(image)
-                            && !HelloSource.makes(image)) {
+                            && !HelloSource.makes(image)
+                            && !StackBuilds.builds(desired, image)) {
                         ask.add(image);
                     }
                 });
@@ -77,6 +82,13 @@ public final class Images {
                         unknown.addAll(ask.contains(image) ? Set.of(image) : Set.of());
                     }
                 });
+        for (String image : unknown) {
+            if (ClusterImage.find(image).isPresent()) {
+                throw new BeltException.NotFound(
+                                ImageProblem.UNKNOWN, "the cluster has no image " + image)
+                        .withRemedy("belt image ls");
+            }
+        }
         if (!unknown.isEmpty()) {
             invocation
                     .out()
@@ -104,18 +116,19 @@ public final class Images {
         String digest = answer.text("Descriptor", "digest");
         JsonObject pinned = JsonObject.of(spec.members()).put(image + "@" + digest, IMAGE);
         List<JsonObject> platforms =
-                answer.objects("Platforms").stream().map(Images::platform).toList();
+                answer.objects("Platforms").stream()
+                        .map(each -> platform(each.text("architecture"), each.text("os")))
+                        .toList();
         return platforms.isEmpty() ? pinned : pinned.put(platforms, PLATFORMS);
     }
 
     /// Registries and nodes name ARM variants differently, so ARM is left out, as in the docker client.
-    private static JsonObject platform(JsonObject given) {
-        String architecture = given.text("architecture");
+    static JsonObject platform(String architecture, String os) {
         var platform = JsonObject.empty();
         if (!architecture.isEmpty() && !architecture.toLowerCase(Locale.ROOT).equals("arm")) {
             platform.put(architecture, "Architecture");
         }
-        return platform.put(given.text("os"), "OS");
+        return platform.put(os, "OS");
     }
 
     private Map<String, JsonObject> ask(Set<String> images) throws InterruptedException {

@@ -329,11 +329,17 @@ public record StackPlan(String stack, List<StackStep> steps) {
             case StackStep.RemoveService _,
                     StackStep.RemoveFile _,
                     StackStep.RemoveNetwork _,
+                    StackStep.BuildImage _,
                     StackStep.Await _,
                     StackStep.UnlikeNetwork _,
                     StackStep.Keep _ ->
                     Stream.empty();
         };
+    }
+
+    /// Whether an image has to be built first.
+    public boolean builds() {
+        return steps.stream().anyMatch(StackStep.BuildImage.class::isInstance);
     }
 
     /// Whether anything visible changes.

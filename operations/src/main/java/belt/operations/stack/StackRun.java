@@ -9,6 +9,7 @@ import belt.core.Secret;
 import belt.core.route.Route;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
+import belt.operations.image.ImageProblem;
 import belt.operations.invocation.Invocation;
 import belt.operations.service.Convergence;
 import belt.operations.service.Dependency;
@@ -152,6 +153,10 @@ public final class StackRun {
                                             + " stays as it is: "
                                             + each.difference());
             case StackStep.RepeatFile _, StackStep.Await _, StackStep.Keep _ -> {}
+            case StackStep.BuildImage(var image) ->
+                    throw new BeltException.Conflict(
+                            ImageProblem.UNKNOWN,
+                            "image " + image + " was built, and no connected node has it now");
             case StackStep.CreateService(_, var spec) -> {
                 String id =
                         manager.createService(

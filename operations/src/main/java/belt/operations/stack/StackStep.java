@@ -134,4 +134,12 @@ public sealed interface StackStep {
             return PlannedChange.keep(kind, name, why);
         }
     }
+
+    /// Done by {@link StackBuilds}; the other steps are then planned again, with its digest.
+    record BuildImage(String name) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.create("image", name, "built on a node");
+        }
+    }
 }

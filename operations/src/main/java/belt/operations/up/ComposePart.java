@@ -18,6 +18,7 @@ import belt.operations.stack.FileVersions;
 import belt.operations.stack.Images;
 import belt.operations.stack.LiveStack;
 import belt.operations.stack.RegistryLogins;
+import belt.operations.stack.StackBuilds;
 import belt.operations.stack.StackPlan;
 import belt.operations.stack.StackRun;
 import belt.operations.stack.StackSpec;
@@ -37,6 +38,7 @@ public final class ComposePart {
     private final Invocation invocation;
     private final ClusterFile file;
     private final Optional<StackSpec> spec;
+    private final Optional<StackBuilds> builds;
 
     private final Map<String, Secret> logins;
 
@@ -44,7 +46,9 @@ public final class ComposePart {
             Invocation invocation,
             ClusterFile file,
             Optional<StackSpec> spec,
+            Optional<StackBuilds> builds,
             Map<String, Secret> logins) {
+        this.builds = builds;
         this.invocation = invocation;
         this.file = file;
         this.spec = spec;
@@ -58,7 +62,7 @@ public final class ComposePart {
     public static ComposePart of(Invocation invocation, ClusterFile file, boolean registryAuth)
             throws InterruptedException {
         if (file.compose().isEmpty()) {
-            return new ComposePart(invocation, file, Optional.empty(), Map.of());
+            return new ComposePart(invocation, file, Optional.empty(), Optional.empty(), Map.of());
         }
         Compose compose =
                 ComposeReader.read(
@@ -67,13 +71,15 @@ public final class ComposePart {
                         invocation.environment());
         compose.notices().forEach(invocation.out()::warn);
         String name = compose.name().isEmpty() ? file.name() : compose.name();
-        StackSpec spec = StackSpec.of(name, compose, invocation.environment());
+        var builds = new StackBuilds(invocation, name, compose);
+        StackSpec spec = StackSpec.of(name, builds.compose(), invocation.environment());
         refuseSharedPorts(file, spec);
         spec.findVolumeNotice().ifPresent(invocation.out()::warn);
         return new ComposePart(
                 invocation,
                 file,
                 Optional.of(spec),
+                Optional.of(builds),
                 registryAuth ? RegistryLogins.of(invocation.environment(), spec) : Map.of());
     }
 
@@ -182,7 +188,10 @@ public final class ComposePart {
 
     /// The steps in a cluster that does not exist yet.
     public List<StackPlan> planNew() {
-        return spec.map(StackPlan::ofNew).stream().toList();
+        return spec
+                .map(stack -> builds.orElseThrow().before(StackPlan.ofNew(stack), stack))
+                .stream()
+                .toList();
     }
 
     /// What differs between the files and the cluster. Changes nothing.
@@ -210,7 +219,15 @@ public final class ComposePart {
                                     FileVersions.resolve(spec.get(), live, manager::hasContent),
                                     live,
                                     Images.Resolve.CHANGED);
-            plans.add(StackPlan.of(resolved, others(live, plans), StackPlan.Leftovers.REMOVE_OWN));
+            StackSpec pinned = builds.orElseThrow().resolve(resolved, live, manager);
+            plans.add(
+                    builds.orElseThrow()
+                            .before(
+                                    StackPlan.of(
+                                            pinned,
+                                            others(live, plans),
+                                            StackPlan.Leftovers.REMOVE_OWN),
+                                    pinned));
         }
         return plans;
     }
@@ -240,6 +257,9 @@ public final class ComposePart {
 
     /// Brings the stack to what the files say.
     public void run(Apis apis) throws InterruptedException {
+        if (builds.isPresent()) {
+            builds.get().run(apis);
+        }
         for (StackPlan plan : compared(apis)) {
             new StackRun(invocation, apis, logins).run(plan);
         }

@@ -237,7 +237,7 @@ class ComposeReaderTest {
         refuses(
                 "version: '1'\nservices: {}",
                 "a.yaml:1:10: version is '1'; belt reads 2 to 3.13, or none");
-        refuses("services:\n  a:\n    build: .", "a.yaml:3:5: service a has no image");
+        refuses("services:\n  a:\n    user: x", "a.yaml:3:5: service a has no image");
         refuses(
                 "services:\n  a: {image: x, networks: [bakc]}\nnetworks: {back: }",
                 "a.yaml:2:28: bakc is not defined below networks");
@@ -281,5 +281,40 @@ class ComposeReaderTest {
                         ComposeReader.read(List.of("-"), folder, io("services: {in: {image: x}}"))
                                 .section("services"))
                 .containsOnlyKeys("in");
+    }
+
+    @Test
+    void aServiceWithAnImageIsBuiltOnlyIfItsPullPolicySaysSo() {
+        assertThat(
+                        service(
+                                "build: {context: 'https://example.com/a.git', ssh: [default], what: 1}"))
+                .isEqualTo("{}");
+        assertThat(service("build: app, pull_policy: build"))
+                .isEqualTo("{\"build\":{\"context\":\"" + folder.resolve("app") + "\"}}");
+        assertThatThrownBy(() -> service("build: {ssh: [default]}, pull_policy: build"))
+                .hasMessageContaining("nodes build without ssh");
+    }
+
+    @Test
+    void aBuildIsMergedAndGetsArgumentsFromTheEnvironment() {
+        Compose compose =
+                read(
+                        "services: {a: {build: {context: app, args: [TAG, UNSET, A=1]}}, b: {build: {target: b}}}",
+                        "services: {a: {build: {target: web, args: {A: 2}}, platform: linux/arm64}}");
+        JsonObject build = compose.content().object("services", "a", "build");
+        assertThat(build.members())
+                .isEqualTo(
+                        Map.of(
+                                "context",
+                                folder.resolve("app").toString(),
+                                "target",
+                                "web",
+                                "args",
+                                Map.of("TAG", "3", "A", "2"),
+                                "platforms",
+                                List.of("linux/arm64")));
+        assertThat(compose.content().text("services", "b", "build", "context"))
+                .isEqualTo(folder.toString());
+        assertThat(compose.notices()).isEmpty();
     }
 }

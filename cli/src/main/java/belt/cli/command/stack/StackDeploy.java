@@ -19,12 +19,14 @@ import belt.operations.stack.FileVersions;
 import belt.operations.stack.Images;
 import belt.operations.stack.LiveStack;
 import belt.operations.stack.RegistryLogins;
+import belt.operations.stack.StackBuilds;
 import belt.operations.stack.StackChecks;
 import belt.operations.stack.StackPlan;
 import belt.operations.stack.StackRun;
 import belt.operations.stack.StackSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /// `belt stack deploy`.
 final class StackDeploy implements Command {
@@ -62,7 +64,8 @@ final class StackDeploy implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         String name = stackName(call.argument(0));
-        StackSpec read = StackSpec.of(name, compose.read(call), call.io().environment());
+        var builds = new StackBuilds(call.invocation(), name, compose.read(call));
+        StackSpec read = StackSpec.of(name, builds.compose(), call.io().environment());
         read.findVolumeNotice().ifPresent(call.out()::warn);
         Apis apis = call.apis();
         ClusterClient manager = apis.manager().client();
@@ -79,8 +82,13 @@ final class StackDeploy implements Command {
         StackSpec resolved =
                 new Images(call.invocation(), manager, logins)
                         .resolve(wanted, live, call.get(resolve));
-        StackPlan whole = StackPlan.of(resolved, live, leftovers);
-        StackPlan plan = call.has(detach) ? whole.detached() : whole;
+        Supplier<StackPlan> planner =
+                () -> {
+                    StackSpec pinned = builds.resolve(resolved, live, manager);
+                    StackPlan whole = builds.before(StackPlan.of(pinned, live, leftovers), pinned);
+                    return call.has(detach) ? whole.detached() : whole;
+                };
+        StackPlan plan = planner.get();
         return Execution.of(call, plan.planned())
                 .binding(plan.specs())
                 .showing(call.out()::announce)
@@ -88,7 +96,9 @@ final class StackDeploy implements Command {
                         new RelocationGuard(call, Forecast.ofServices(manager, plan.updates()))
                                 ::show)
                 .run(() -> {
-                    new StackRun(call.invocation(), apis, logins).run(plan);
+                    builds.run(apis);
+                    new StackRun(call.invocation(), apis, logins)
+                            .run(plan.builds() ? planner.get() : plan);
                     finish(call, apis, wanted, plan);
                 });
     }

@@ -1,0 +1,51 @@
+package belt.cli.command.image;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Execution;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.core.Secret;
+import belt.core.image.ClusterImage;
+import belt.operations.api.Apis;
+import belt.operations.image.Builders;
+import belt.operations.image.ImageDelivery;
+import belt.operations.plan.PlannedChange;
+import belt.operations.stack.RegistryLogins;
+
+/// `belt image pull`.
+final class ImagePull implements Command {
+    private final Opt<Boolean> registryAuth =
+            Opt.flag("--with-registry-auth").help("pull with what docker login keeps here");
+
+    @Override
+    public Spec spec() {
+        return Spec.of(
+                        Spec.Group.SERVICES,
+                        "image pull",
+                        "Fetch an image from its registry once for all nodes")
+                .arguments("IMAGE")
+                .options(registryAuth)
+                .example("belt image pull nginx:1.27", "services name it belt.internal/nginx:1.27")
+                .note(
+                        "One manager pulls it, for its own architecture; the other nodes fetch it from each other.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        String image = call.argument(0);
+        ClusterImage name = ImageDelivery.nameFor(image);
+        Secret login =
+                call.has(registryAuth)
+                        ? RegistryLogins.of(call.io().environment(), image)
+                        : Secret.of("");
+        Apis apis = call.apis();
+        new Builders(apis.manager().client().nodes()).requireCurrent();
+        return Execution.of(call, PlannedChange.create("image", name.name(), "from " + image))
+                .run(() ->
+                        ImageCommands.show(
+                                call,
+                                new ImageDelivery(call.invocation(), apis)
+                                        .pull(name, image, login)));
+    }
+}

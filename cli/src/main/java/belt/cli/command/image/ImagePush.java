@@ -1,0 +1,62 @@
+package belt.cli.command.image;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Execution;
+import belt.cli.command.Opt;
+import belt.cli.command.Spec;
+import belt.client.link.Upload;
+import belt.core.image.ClusterImage;
+import belt.operations.api.Apis;
+import belt.operations.image.Builders;
+import belt.operations.image.ImageArchives;
+import belt.operations.image.ImageDelivery;
+import belt.operations.invocation.Environment;
+import belt.operations.plan.PlannedChange;
+
+/// `belt image push`.
+final class ImagePush implements Command {
+    private final Opt<String> archive =
+            Opt.of("--archive", "FILE", text -> text)
+                    .help(
+                            "take it from a file of docker save, not from docker; - is standard input");
+
+    @Override
+    public Spec spec() {
+        return Spec.of(
+                        Spec.Group.SERVICES,
+                        "image push",
+                        "Bring an image into the cluster, without a registry")
+                .arguments("IMAGE")
+                .options(archive)
+                .example(
+                        "belt image push shop:2",
+                        "from your docker; services name it belt.internal/shop:2")
+                .example("belt image push --archive shop.tar.gz shop:2", "from a file")
+                .note(
+                        "Nodes fetch it from each other when a task needs it: docs/reference/images.md.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        String image = call.argument(0);
+        ClusterImage name = ImageDelivery.nameFor(image);
+        Environment environment = call.io().environment();
+        Upload content =
+                call.find(archive)
+                        .map(file -> ImageArchives.ofFile(environment, file))
+                        .orElseGet(() -> ImageArchives.ofEngine(environment, image));
+        Apis apis = call.apis();
+        new Builders(apis.manager().client().nodes()).requireCurrent();
+        return Execution.of(
+                        call,
+                        PlannedChange.create(
+                                "image",
+                                name.name(),
+                                "from " + call.find(archive).orElse("docker")))
+                .run(() ->
+                        ImageCommands.show(
+                                call,
+                                new ImageDelivery(call.invocation(), apis).push(name, content)));
+    }
+}
