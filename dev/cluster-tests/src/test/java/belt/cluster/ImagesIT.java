@@ -186,7 +186,8 @@ class ImagesIT extends SharedCluster {
         sh.ssh(
                 "node1",
                 """
-                mkdir -p /srv; chmod +x /root/docker-registry; echo '{version: 0.1, storage: {filesystem: {rootdirectory: /srv/registry}}, http: {addr: "127.0.0.1:5000"}}' >/srv/registry.yml
+                mkdir -p /srv; chmod +x /root/docker-registry
+                echo '{version: 0.1, storage: {filesystem: {rootdirectory: /srv/registry}}, http: {addr: "127.0.0.1:5000"}}' >/srv/registry.yml
                 setsid /root/docker-registry serve /srv/registry.yml </dev/null >/srv/registry.log 2>&1 &
                 for tag in 1 2; do
                     echo "FROM tool:2
@@ -210,7 +211,8 @@ class ImagesIT extends SharedCluster {
                 "node1",
                 """
                 set -e
-                tar -c /etc/hostname | docker import - mine; docker container prune -f; docker pull 127.0.0.1:5000/public:2
+                tar -c /etc/hostname | docker import - mine
+                docker container prune -f; docker pull 127.0.0.1:5000/public:2
                 cp -a %1$s /srv/images; mount -t tmpfs -o size=200m tmpfs %1$s; cp -a /srv/images/. %1$s
                 fallocate -l 150m %1$s/filler
                 """

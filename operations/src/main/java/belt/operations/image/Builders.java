@@ -68,7 +68,7 @@ public record Builders(List<NodeSummary> nodes) {
         return (source.architectures().isEmpty() ? counts.keySet() : source.architectures())
                 .stream()
                         .sorted(
-                                Comparator.comparing(
+                                Comparator.comparingLong(
                                                 (String each) -> -counts.getOrDefault(each, 0L))
                                         .thenComparing(each -> each))
                         .toList();

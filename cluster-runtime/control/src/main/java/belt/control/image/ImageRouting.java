@@ -125,7 +125,7 @@ final class ImageRouting {
                         .min(
                                 Comparator.comparing((ImageHolder each) ->
                                                 !each.site(view).equals(asking.site(view)))
-                                        .thenComparing(each -> each.copiesSent(digest))
+                                        .thenComparingInt(each -> each.copiesSent(digest))
                                         .thenComparing(each -> each.isManager(view)))
                         .orElse(null);
         if (source == null) {
