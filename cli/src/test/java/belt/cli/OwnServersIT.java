@@ -3,10 +3,13 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.provision.ssh.TestSshd;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +90,37 @@ class OwnServersIT {
         outer.crash();
         run.belt(7, "ssh", "web1", "--", "true");
         assertThat(run.err).contains("outer (root@127.0.0.1:" + outer.port() + ") does not answer");
+    }
+
+    @Test
+    @Tag("full")
+    void ansibleReachesThemInTheSameWay() throws IOException {
+        Assumptions.assumeTrue(
+                Files.isExecutable(Path.of("/usr/bin/ansible-playbook")),
+                "Ansible is missing: apt-get install ansible");
+        run.belt(0, "create", "--bare", "any", "web1", "--define", "address=shop");
+        run.env.put("PATH", System.getenv().getOrDefault("PATH", ""));
+        run.env.put("LC_ALL", "C.UTF-8");
+        // ssh takes its home from the account, not from HOME
+        Path config =
+                Files.writeString(
+                        folder.resolve("config"),
+                        "Host outer inner\n StrictHostKeyChecking no\n UserKnownHostsFile /dev/null\nHost shop\n ProxyJump outer,inner\n"
+                                + entry("shop", server)
+                                + entry("outer", outer)
+                                + entry("inner", inner));
+        Files.writeString(
+                folder.resolve("ansible.cfg"), "[ssh_connection]\nssh_args = -F " + config + "\n");
+        Files.writeString(
+                folder.resolve("site.yaml"),
+                "- {hosts: 'all,localhost', gather_facts: no, tasks: [raw: 'touch "
+                        + folder
+                        + "/{{ inventory_hostname }}']}");
+        run.belt(0, "play", "--ansible", "site.yaml");
+        assertThat(folder.resolve("localhost")).exists();
+        assertThat(folder.resolve("web1")).doesNotExist();
+        run.belt(0, "play", "--ansible", "site.yaml", "web1");
+        assertThat(folder.resolve("web1")).exists();
     }
 
     @Test

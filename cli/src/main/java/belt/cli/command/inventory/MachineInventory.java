@@ -88,7 +88,11 @@ public final class MachineInventory {
                 "ansible_ssh_common_args",
                 "-o "
                         + ShellWords.quote(KnownHosts.option(cluster.knownHosts()))
-                        + " -o IdentitiesOnly=yes");
+                        + (Nodes.isExternal(machine) ? "" : " -o IdentitiesOnly=yes"));
+        if (machine.ssh().alias()
+                != null) { // so that ssh finds its keys and jump hosts in ssh_config
+            vars.put("ansible_ssh_host", machine.ssh().alias());
+        }
         return vars;
     }
 }

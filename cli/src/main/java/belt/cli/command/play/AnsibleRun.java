@@ -148,8 +148,10 @@ record AnsibleRun(
         }
     }
 
-    private int run(List<String> options, List<Machine> all, List<Machine> chosen)
+    private int run(List<String> options, List<Machine> known, List<Machine> chosen)
             throws InterruptedException {
+        // Ansible refuses a limit that leaves none of the inventory's hosts
+        List<Machine> all = chosen.isEmpty() ? List.of() : known;
         Inventory machines =
                 all.isEmpty() ? Inventory.of(List.of()) : MachineInventory.of(call, all, true);
         try {
