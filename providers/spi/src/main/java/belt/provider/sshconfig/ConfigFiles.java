@@ -84,6 +84,11 @@ record ConfigFiles(
                         .withRemedy("chmod go-w " + ShellWords.quote(file.toString()));
             }
             byte[] bytes = Files.readAllBytes(file);
+            // a comment may be in any encoding
+            bytes =
+                    new String(bytes, StandardCharsets.ISO_8859_1)
+                            .replaceAll("(?md)^[ \\t]*#[^\\n\\x00]*$", "")
+                            .getBytes(StandardCharsets.ISO_8859_1);
             String text = TextFile.decode(file.toString(), bytes);
             if (!text.equals(new String(bytes, StandardCharsets.UTF_8))) {
                 notices.accept(

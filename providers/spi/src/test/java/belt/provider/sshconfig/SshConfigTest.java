@@ -194,6 +194,9 @@ class SshConfigTest {
         assertThat(host(read(), "web").user()).isEqualTo("jürgen");
         Files.write(file, ("\ufeff" + text).getBytes(StandardCharsets.UTF_16LE));
         assertThat(host(read(), "web").user()).isEqualTo("jürgen");
+        Files.write(
+                file, "# für Jürgen\nHost web\n User j\n".getBytes(StandardCharsets.ISO_8859_1));
+        assertThat(host(read(), "web").user()).isEqualTo("j");
         Files.write(file, text.getBytes(StandardCharsets.ISO_8859_1));
         assertThatThrownBy(this::read).hasMessageContaining("config:2: not UTF-8");
     }
