@@ -2,6 +2,10 @@ package belt.playbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.StopRequest;
+import belt.playbooks.parse.Playbook;
+import belt.playbooks.run.PlayRunner;
+import belt.playbooks.task.TaskEvent;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -9,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +58,45 @@ class LocalFilesIT {
                 """);
         assertThat(folder.resolve("a")).hasContent("1\n2\tA \\. \\n \"q\"\n");
         assertThat(folder.resolve("b")).hasContent("it's'x");
+    }
+
+    @Test
+    void expressionsMeanWhatTheyMeanInPython() throws Exception {
+        assertThat(
+                        play(
+                                """
+                                - debug: {msg: "{{ 'http {' is search('p {') }} {{ 'a[' is search('[[]') }} {{ 'a b' is search('[[:space:]]') }} {{ 'aa' is match('a{,2}$') }}"}
+                                - debug: {msg: "{{ 'y' | bool }} {{ 'my_app2x'.title() }} {% for x in [1, 2] %}{{ loop.previtem | default('-') }}{% endfor %}"}
+                                - debug: {var: nothing}
+                                """))
+                .containsExactly(
+                        "debug: OK True True False True",
+                        "debug: OK False My_App2X -1",
+                        "debug: OK nothing: VARIABLE IS NOT DEFINED!");
+    }
+
+    @Test
+    void aRoleMayHaveFoldersOfVariablesAndGivesItsParametersToItsDependencies() throws Exception {
+        sh(
+                """
+                mkdir -p roles/app/defaults/main roles/app/vars roles/app/meta roles/app/tasks/sub roles/base/tasks
+                cd roles
+                echo 'a: 1' >app/defaults/main/a.yml; echo '{"b": 2}' >app/vars/main.json
+                echo 'dependencies: [base]' >app/meta/main.yml
+                echo '- debug: {msg: "{{ site }}"}' >base/tasks/main.yml
+                echo '- include_tasks: sub/one.yml' >app/tasks/main.yml; echo '- include_tasks: two.yml' >app/tasks/sub/one.yml
+                echo '- debug: {msg: "{{ a }}{{ b }}"}' >app/tasks/two.yml; echo '- fail: {}' >app/tasks/sub/two.yml
+                """);
+        Queue<TaskEvent> events = new ConcurrentLinkedQueue<>();
+        PlayRunner.run(
+                Playbook.parse(
+                        "site.yml",
+                        "- {hosts: all, gather_facts: no, roles: [{role: app, site: shop}]}",
+                        folder),
+                List.of(new FakeNode("web1", "root")),
+                new PlayRunner.Options(false, Map.of(), 1, StopRequest.NEVER),
+                events::add);
+        assertThat(events.stream().flatMap(event -> event.lines().stream())).contains("shop", "12");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package belt.playbooks.jinja;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -183,7 +184,7 @@ public final class JinjaTemplate {
         }
         for (int i = 0; i < items.size(); i++) {
             Scope inner = scope.inner();
-            inner.set("loop", position(i, items.size()));
+            inner.set("loop", position(i, items));
             bind(loop, items.get(i), inner);
             render(loop.body(), inner, out);
         }
@@ -199,22 +200,32 @@ public final class JinjaTemplate {
         };
     }
 
-    private static Map<String, @Nullable Object> position(int index, int size) {
-        return Map.of(
-                "index",
-                (long) index + 1,
-                "index0",
-                (long) index,
-                "revindex",
-                (long) size - index,
-                "revindex0",
-                (long) size - index - 1,
-                "first",
-                index == 0,
-                "last",
-                index == size - 1,
-                "length",
-                (long) size);
+    private static Map<String, @Nullable Object> position(int index, List<@Nullable Object> items) {
+        int size = items.size();
+        Map<String, @Nullable Object> loop =
+                new HashMap<>(
+                        Map.of(
+                                "index",
+                                (long) index + 1,
+                                "index0",
+                                (long) index,
+                                "revindex",
+                                (long) size - index,
+                                "revindex0",
+                                (long) size - index - 1,
+                                "first",
+                                index == 0,
+                                "last",
+                                index == size - 1,
+                                "length",
+                                (long) size));
+        if (index > 0) {
+            loop.put("previtem", items.get(index - 1));
+        }
+        if (index < size - 1) {
+            loop.put("nextitem", items.get(index + 1));
+        }
+        return loop;
     }
 
     private static void bind(Piece.For loop, @Nullable Object item, Scope scope) {

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The methods of Python's texts, lists and dictionaries that playbooks commonly use.
 final class Methods {
+    private static final Pattern LETTERS = Pattern.compile("\\p{L}+");
+
     private static final Set<String> NAMES =
             Set.of(
                     "strip",
@@ -67,7 +69,18 @@ final class Methods {
         String name = call.method();
         return switch (name) {
             case "strip" -> Filters.apply("trim", text, arguments, Map.of(), call.offset());
-            case "lower", "upper", "capitalize", "title", "replace", "split" ->
+            // unlike the filter, it begins a word after anything but a letter
+            case "title" ->
+                    LETTERS.matcher(text)
+                            .replaceAll(word ->
+                                    String.valueOf(
+                                            Filters.apply(
+                                                    "capitalize",
+                                                    word.group(),
+                                                    arguments,
+                                                    Map.of(),
+                                                    call.offset())));
+            case "lower", "upper", "capitalize", "replace", "split" ->
                     Filters.apply(name, text, arguments, Map.of(), call.offset());
             case "format" -> format(call, text, arguments);
             default ->

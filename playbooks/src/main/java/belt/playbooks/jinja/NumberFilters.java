@@ -13,7 +13,7 @@ final class NumberFilters {
         return switch (name) {
             case "int" -> integer(of, given);
             case "float" -> fraction(of, given);
-            case "bool" -> bool(of, given);
+            case "bool" -> bool(of);
             case "abs" -> absolute(of, given);
             default -> round(of, given);
         };
@@ -54,23 +54,14 @@ final class NumberFilters {
     }
 
     /// Ansible's words for true; everything else is false.
-    private static @Nullable Object bool(@Nullable Object value, Given given) {
+    private static @Nullable Object bool(@Nullable Object value) {
         return switch (value) {
             case null -> null;
             case Boolean b -> b;
             case Long n -> n == 1;
             case Double d -> d == 1;
-            case String s ->
-                    switch (s.toLowerCase(Locale.ROOT)) {
-                        case "yes", "on", "1", "true" -> true;
-                        case "no", "off", "0", "false", "" -> false;
-                        default ->
-                                throw JinjaException.wrong(
-                                        given.offset(), "'" + s + "' is neither yes nor no");
-                    };
-            default ->
-                    throw JinjaException.wrong(
-                            given.offset(), Values.kind(value) + " is neither yes nor no");
+            case String s -> s.toLowerCase(Locale.ROOT).matches("yes|on|1|true");
+            default -> false;
         };
     }
 

@@ -1,5 +1,6 @@
 package belt.playbooks.parse;
 
+import belt.core.FileFailure;
 import belt.core.yaml.Place;
 import belt.core.yaml.YamlNode;
 import belt.core.yaml.YamlNode.Mapping;
@@ -12,6 +13,8 @@ import belt.playbooks.task.Role;
 import belt.playbooks.task.Task;
 import belt.playbooks.task.TemplateCheck;
 import belt.playbooks.yaml.AnsibleYaml;
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,10 +100,17 @@ public final class RoleParser {
 
     /// An element of a play's `roles`, or of a role's dependencies.
     List<Entry> listed(YamlNode item, Inherited around) {
+        return listed(item, around, Map.of());
+    }
+
+    /// @param above the parameters of the roles that depend on it
+    private List<Entry> listed(
+            YamlNode item, Inherited around, Map<String, @Nullable Object> above) {
         if (item instanceof Scalar name) {
             return once(
                     new Use(context.rendered(name, "a role", around), Map.of(), Map.of(), Map.of()),
                     around,
+                    above,
                     item.place());
         }
         Mapping entry =
@@ -133,14 +143,17 @@ public final class RoleParser {
         }
         Inherited inside = around.inside(new Mapping(entry.place(), entry.key(), keywords));
         var use = new Use(name, Map.of(), params, Keywords.vars(entry.get("vars"), "vars"));
-        return once(use, inside, entry.place());
+        return once(use, inside, above, entry.place());
     }
 
-    private List<Entry> once(Use use, Inherited inside, Place place) {
+    private List<Entry> once(
+            Use use, Inherited inside, Map<String, @Nullable Object> above, Place place) {
         Path folder = folder(use.name(), inside, place);
         boolean again = duplicates(folder, place);
         Object key = List.of(folder, use.params(), use.vars(), inside.when(), inside.tags());
-        return seen.add(key) || again ? load(use, inside, place).tasks() : List.of();
+        var whole =
+                new Use(use.name(), use.files(), Inherited.merged(above, use.params()), use.vars());
+        return seen.add(key) || again ? load(whole, inside, place).tasks() : List.of();
     }
 
     private static boolean duplicates(Path folder, Place place) {
@@ -166,7 +179,7 @@ public final class RoleParser {
             int handlersBefore = handlers.size();
             var tasks = new ArrayList<Entry>();
             for (YamlNode dependency : dependencies(folder, place)) {
-                tasks.addAll(listed(dependency, inside));
+                tasks.addAll(listed(dependency, inside, use.params()));
             }
             List<Role> needed = imported.subList(before, imported.size());
             Role role = role(use, folder, needed, inside.role(), place);
@@ -220,10 +233,30 @@ public final class RoleParser {
 
     private static Map<String, @Nullable Object> variables(
             Path folder, String kind, Use use, Place place) {
-        Optional<Path> file = entry(folder, kind, use, place);
-        return file.isEmpty()
-                ? Map.of()
-                : Keywords.vars(AnsibleYaml.readFile(file.get(), place), file.get().toString());
+        String name = use.files().getOrDefault(kind, "main");
+        Path several = folder.resolve(kind).resolve(name);
+        List<Path> files =
+                file(folder, kind, name).isEmpty() && Files.isDirectory(several)
+                        ? filesIn(several, place)
+                        : entry(folder, kind, use, place).stream().toList();
+        Map<String, @Nullable Object> all = new LinkedHashMap<>();
+        files.forEach(file ->
+                all.putAll(Keywords.vars(AnsibleYaml.readFile(file, place), file.toString())));
+        return all;
+    }
+
+    private static List<Path> filesIn(Path folder, Place place) {
+        try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+            return all.filter(Files::isRegularFile)
+                    .filter(file ->
+                            file.getFileName().toString().matches("[^.~]+|[^.].*\\.(ya?ml|json)"))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw place.wrong(
+                    PlaybookProblem.UNREADABLE,
+                    folder + " cannot be read: " + FileFailure.reason(e));
+        }
     }
 
     /// The file of a role's folder that is read: `main`, unless the playbook names another one, which must exist.
@@ -239,7 +272,7 @@ public final class RoleParser {
     }
 
     private static Optional<Path> file(Path folder, String kind, String name) {
-        return Stream.of("", ".yml", ".yaml")
+        return Stream.of("", ".yml", ".yaml", ".json")
                 .map(end -> folder.resolve(kind).resolve(name + end))
                 .filter(Files::isRegularFile)
                 .findFirst();

@@ -1,14 +1,20 @@
 package belt.playbooks.python;
 
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /// Regular expressions as Python's `re` reads them. The two languages agree but for the names of groups, the end of the
-/// text, and references in a replacement.
+/// text, braces and brackets that stand for themselves, and references in a replacement.
 public final class PythonRegex {
+    /// A named group or a reference to it, an escape, a set of characters, a number of repetitions, another brace.
     private static final Pattern ODD =
-            Pattern.compile("\\(\\?P<|\\(\\?P=(\\w+)\\)|\\\\.", Pattern.DOTALL);
+            Pattern.compile(
+                    "\\(\\?P<|\\(\\?P=(\\w+)\\)|\\\\.|\\[(\\^?+]?+(?:\\\\.|[^]\\\\])*+)]|\\{(?:\\d+|\\d*,\\d*)}|\\{",
+                    Pattern.DOTALL);
+
+    private static final Pattern IN_SET = Pattern.compile("\\\\.|[\\[&]", Pattern.DOTALL);
     private static final Pattern REFERENCE =
             Pattern.compile("\\\\(?:g<(\\w+)>|([1-9]\\d?)|(.))|([$])", Pattern.DOTALL);
 
@@ -21,23 +27,31 @@ public final class PythonRegex {
     /// @throws PatternSyntaxException if it is no regular expression
     public static Pattern compile(String pattern, boolean ignoreCase, boolean multiline) {
         String java =
-                ODD.matcher(pattern)
-                        .replaceAll(found ->
-                                Matcher.quoteReplacement(
-                                        switch (found.group()) {
-                                            case "(?P<" -> "(?<";
-                                            case "\\Z" -> "\\z";
-                                            default ->
-                                                    found.group(1) == null
-                                                            ? found.group()
-                                                            : "\\k<" + found.group(1) + ">";
-                                        }));
+                ODD.matcher(pattern).replaceAll(found -> Matcher.quoteReplacement(inJava(found)));
         int flags = Pattern.UNIX_LINES | Pattern.UNICODE_CHARACTER_CLASS;
         return Pattern.compile(
                 java,
                 flags
                         | (ignoreCase ? Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE : 0)
                         | (multiline ? Pattern.MULTILINE : 0));
+    }
+
+    private static String inJava(MatchResult found) {
+        if (found.group(1) != null) {
+            return "\\k<" + found.group(1) + ">";
+        }
+        if (found.group(2) != null) {
+            return "["
+                    + IN_SET.matcher(found.group(2))
+                            .replaceAll(each -> each.group().length() == 1 ? "\\\\$0" : "$0")
+                    + "]";
+        }
+        return switch (found.group()) {
+            case "(?P<" -> "(?<";
+            case "\\Z" -> "\\z";
+            case "{" -> "\\{";
+            default -> found.group().replace("{,", "{0,");
+        };
     }
 
     /// Python's `\1`, `\g<1>` and `\g<name>` as Java's references.

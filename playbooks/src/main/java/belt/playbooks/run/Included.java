@@ -9,10 +9,13 @@ import belt.playbooks.task.Keywords;
 import belt.playbooks.task.ModuleKind;
 import belt.playbooks.task.Task;
 import belt.playbooks.yaml.Mistakes;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// What a node includes.
@@ -56,11 +59,22 @@ record Included(String name, Map<String, String> files, Map<String, @Nullable Ob
         Inherited inside = task.around().with(vars);
         return task.module() == ModuleKind.INCLUDE_TASKS
                 ? new RoleParser.Loaded(
-                        List.of(), lists.file(name, inside, task.place()), List.of())
+                        List.of(),
+                        lists.file(inRole(task).orElse(name), inside, task.place()),
+                        List.of())
                 : lists.roles()
                         .load(
                                 new RoleParser.Use(name, files, Map.of(), Map.of()),
                                 inside,
                                 task.place());
+    }
+
+    /// Unlike an import, an include looks into its role's `tasks` before it looks beside itself.
+    private Optional<String> inRole(Task task) {
+        return task.inherited()
+                .role()
+                .map(role -> role.folder().resolve("tasks").resolve(name).toAbsolutePath())
+                .filter(Files::isRegularFile)
+                .map(Path::toString);
     }
 }

@@ -1,6 +1,7 @@
 package belt.playbooks.module.control;
 
 import belt.playbooks.PlaybookProblem;
+import belt.playbooks.jinja.JinjaException;
 import belt.playbooks.jinja.JinjaTemplate;
 import belt.playbooks.jinja.Scope;
 import belt.playbooks.module.ModulePlan;
@@ -26,13 +27,24 @@ public final class ControlModules {
         Optional<String> name = args.find("var");
         Object shown =
                 name.isPresent()
-                        ? JinjaTemplate.evaluate(name.get(), scope)
+                        ? variable(name.get(), scope)
                         : args.values().getOrDefault("msg", "Hello world!");
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         values.put(name.orElse("msg"), shown);
         String text = shown(shown);
         return new ModulePlan.Values(
                 values, name.map(n -> n + ": " + text).orElse(text).lines().toList());
+    }
+
+    private static @Nullable Object variable(String name, Scope scope) {
+        try {
+            return JinjaTemplate.evaluate(name, scope);
+        } catch (JinjaException e) {
+            if (e.problem() != PlaybookProblem.UNDEFINED) {
+                throw e;
+            }
+            return "VARIABLE IS NOT DEFINED!"; // Ansible's text
+        }
     }
 
     /// A text, the lines of a list of texts, or JSON.
