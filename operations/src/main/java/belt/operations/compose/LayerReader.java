@@ -210,8 +210,19 @@ final class LayerReader {
         var tags = new Layer(own, document.below().clearedIn(SERVICES, name));
         return base.isEmpty()
                 ? own
-                : new Merging(Tool.COMPOSE, document.project())
-                        .service(new Layer(base, List.of()).without(tags).content(), own);
+                : withoutRepeats(
+                        new Merging(Tool.COMPOSE, document.project())
+                                .service(new Layer(base, List.of()).without(tags).content(), own));
+    }
+
+    /// A service may say again what the one that it extends says.
+    private static Map<String, Object> withoutRepeats(Map<String, Object> service) {
+        for (String key : List.of("ports", "secrets", "configs")) {
+            if (service.get(key) instanceof List<?> list) {
+                service.put(key, list.reversed().stream().distinct().toList().reversed());
+            }
+        }
+        return service;
     }
 
     private Map<String, Object> extended(Document document, YamlNode parent) {

@@ -115,6 +115,10 @@ final class Variables {
         int sign = colon ? end + 1 : end;
         String word = sign < inside.length() ? inside.substring(sign + 1) : "";
         String value = find(name).orElse(null);
+        if (value == null
+                && name.equals("COMPOSE_PROJECT_NAME")) { // which docker compose would set itself
+            findings.unset().add(name);
+        }
         if (AMBIGUOUS.matcher(inside.substring(end)).matches()) {
             findings.unlikeStack().add("${" + name + "…}");
         }
