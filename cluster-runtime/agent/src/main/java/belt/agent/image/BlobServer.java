@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /// Sends parts of blobs to members of the cluster. It keeps nothing about a transfer: the receiver asks for each part, and only for a
 /// few at a time.
 final class BlobServer implements StreamListener {
-    static final int PART_BYTES = 128 << 10;
+    static final int PART_BYTES = 32 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(BlobServer.class);
     private static final int MAX_READS = 8;

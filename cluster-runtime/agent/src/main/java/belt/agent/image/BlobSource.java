@@ -24,8 +24,9 @@ import java.util.concurrent.TimeUnit;
 
 /// A stream to a node that has an image. For one thread.
 final class BlobSource implements AutoCloseable {
-    /// Parts that are asked for ahead: all the memory that a transfer takes.
-    private static final int WINDOW = 16;
+    /// Parts that are asked for ahead. Together they fit the survivor space of a small heap: more would be promoted, and the
+    /// old generation would grow with the image.
+    private static final int WINDOW = 12;
 
     private static final Duration SILENCE = Duration.ofSeconds(20);
 
