@@ -50,11 +50,6 @@ abstract class CloudClusterContract extends SharedCluster {
         return List.of();
     }
 
-    /// The size of those.
-    String size() {
-        return "1gb";
-    }
-
     void describe(String keys) throws IOException {
         operator.file("belt.yaml", "cluster: sky\ncompose: compose.yaml\n" + keys);
     }
@@ -81,7 +76,7 @@ abstract class CloudClusterContract extends SharedCluster {
 
     /// There is no registry: the image `hello` is copied.
     private void joinsByItself(String name) {
-        ok("create", "-y", "--accept-risk", "cost", size(), name, "--join", "worker");
+        ok("create", "-y", "--accept-risk", "cost", "1gb", name, "--join", "worker");
         shell(
                         "'%1$s' docker --host manager1 save hello | '%1$s' docker --host %2$s load"
                                 .formatted(BELT, name))

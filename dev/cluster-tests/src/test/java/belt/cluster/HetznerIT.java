@@ -26,11 +26,6 @@ class HetznerIT extends CloudClusterContract {
     }
 
     @Override
-    String size() {
-        return "cx23";
-    }
-
-    @Override
     List<String> nodes() {
         return List.of("joiner1", "manager1", "worker1");
     }

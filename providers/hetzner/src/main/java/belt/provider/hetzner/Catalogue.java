@@ -12,10 +12,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Locations, server types, images and prices, each read once. Thread-safe.
 final class Catalogue {
@@ -87,7 +90,29 @@ final class Catalogue {
                 type.decimal("cores").intValue());
     }
 
-    Item requireType(String name) throws InterruptedException {
+    /// @param name a type's, or an amount of memory such as `4gb`: the cheapest x86 type of the region that has it
+    Item requireType(String name, String region) throws InterruptedException {
+        Matcher memory = Pattern.compile("(?i)([0-9]{1,6})([mg])b").matcher(name);
+        if (memory.matches()) {
+            long bytes =
+                    Long.parseLong(memory.group(1))
+                            << (memory.group(2).equalsIgnoreCase("m") ? 20 : 30);
+            requireZone(region);
+            return read("server_types").stream()
+                    .filter(each ->
+                            each.text("architecture").equals("x86")
+                                    && size(each).memoryBytes() >= bytes
+                                    && locations(each).contains(region))
+                    .min(
+                            Comparator.comparing(each ->
+                                    priceIn(each, region, BigDecimal.ONE)
+                                            .orElse(Price.ZERO)
+                                            .perHour()))
+                    .orElseThrow(() ->
+                            new BeltException.InvalidInput(
+                                    ProviderProblem.UNKNOWN_SIZE,
+                                    "location " + region + " has no server type with " + name));
+        }
         return require(read("server_types"), name, ProviderProblem.UNKNOWN_SIZE, "server type");
     }
 

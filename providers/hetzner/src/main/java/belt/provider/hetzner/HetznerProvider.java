@@ -90,7 +90,7 @@ final class HetznerProvider implements MachineProvider {
 
     @Override
     public MachineSize size(String text) throws InterruptedException {
-        return Catalogue.size(catalogue.requireType(text));
+        return Catalogue.size(catalogue.requireType(text, settings.region()));
     }
 
     @Override

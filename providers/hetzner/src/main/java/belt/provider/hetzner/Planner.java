@@ -55,7 +55,9 @@ record Planner(
         MachineSpec asked = request.spec();
         request.names().forEach(names::server);
         Names.encode(asked.labels());
-        Item type = catalogue.requireType(or(asked.size(), settings.size()));
+        Item type =
+                catalogue.requireType(
+                        or(asked.size(), settings.size()), regions(request).getFirst());
         Item image = catalogue.requireImage(or(asked.image(), settings.image()), type);
         MachineSpec spec =
                 asked.withSize(type.text("name"))

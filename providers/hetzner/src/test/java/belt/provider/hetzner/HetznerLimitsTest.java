@@ -157,6 +157,8 @@ class HetznerLimitsTest {
         try (MachineProvider provider = open("demo", Map.of("dollars-per-euro", "2"))) {
             CreatePlan plan = provider.plan(CreateRequest.of(List.of("a"), HetznerBed.SPEC));
             assertThat(plan.price().orElseThrow().perHour()).isEqualByComparingTo("0.0112");
+            assertThat(provider.size("1gb").text()).isEqualTo("cx23");
+            assertThat(provider.size("5gb").text()).isEqualTo("cx33");
             assertThat(plan.notes()).singleElement().asString().contains("charges in euros");
         }
     }
@@ -177,8 +179,10 @@ class HetznerLimitsTest {
     void whatCannotWorkIsRefusedWithItsCause() throws InterruptedException {
         try (MachineProvider provider = open("demo", Map.of())) {
             Map.of(
-                            HetznerBed.SPEC.withSize("1gb"),
-                            "no server type 1gb",
+                            HetznerBed.SPEC.withSize("cx11"),
+                            "no server type cx11",
+                            HetznerBed.SPEC.withSize("9gb"),
+                            "no server type with 9gb",
                             HetznerBed.SPEC.withRegion("ash"),
                             "location ash has no server type cx23",
                             HetznerBed.SPEC.withSize("cax11").withImage("ubuntu-24.04"),
