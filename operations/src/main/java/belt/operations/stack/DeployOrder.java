@@ -30,7 +30,7 @@ final class DeployOrder {
         var order = new DeployOrder(wanted, steps);
         first.forEach(order::place);
         // by depth, so that all that can start has started before the first wait
-        steps.keySet().stream().sorted(Comparator.comparing(order::depth)).forEach(order::place);
+        steps.keySet().stream().sorted(Comparator.comparingInt(order::depth)).forEach(order::place);
         return order.ordered;
     }
 

@@ -75,7 +75,7 @@ public final class FileVersions {
         List<SharedFile> versions =
                 live.files().getOrDefault(kind, List.of()).stream()
                         .filter(file -> family(file).equals(name))
-                        .sorted(Comparator.comparing(FileVersions::number).reversed())
+                        .sorted(Comparator.comparingInt(FileVersions::number).reversed())
                         .toList();
         // what somebody else made is not replaced, and a driver's secret has no content here
         if (versions.isEmpty()

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -48,8 +49,7 @@ final class WayProbe {
     /// There is one {@link StandIn} for each bridge.
     private final ReentrantLock turn = new ReentrantLock();
 
-    /// Counts the runs; changed only with `turn`.
-    private volatile int run;
+    private final AtomicInteger runs = new AtomicInteger();
 
     WayProbe(Host host, Upstreams upstreams) {
         this.host = host;
@@ -61,7 +61,7 @@ final class WayProbe {
     WayReport run(Destinations destinations, String peer, List<String> neighbours, Duration window)
             throws InterruptedException {
         turn.lockInterruptibly();
-        run++;
+        runs.incrementAndGet();
         List<StandIn> standIns =
                 StandIn.BRIDGES.stream().map(each -> new StandIn(host, each)).toList();
         try {
@@ -99,7 +99,8 @@ final class WayProbe {
                         "",
                         Stream.concat(outside.stream(), published(destinations, peer)).toList());
         jobs.add(
-                new Fanout.Job<>("the node", () -> host.in(Host.NODE, () -> own.run(window, run))));
+                new Fanout.Job<>(
+                        "the node", () -> host.in(Host.NODE, () -> own.run(window, runs.get()))));
         var resolvers = new NameQuestion("", upstreams.of(""), ".");
         if (!resolvers.servers().isEmpty()) {
             jobs.add(
@@ -121,7 +122,7 @@ final class WayProbe {
             jobs.add(
                     new Fanout.Job<>(
                             each.bridge(),
-                            () -> host.in(each.place(), () -> handshakes.run(window, run))));
+                            () -> host.in(each.place(), () -> handshakes.run(window, runs.get()))));
         }
         jobs.addAll(fromTasks(destinations, outside, window));
         var attempts = new ArrayList<Attempt>();
@@ -219,7 +220,9 @@ final class WayProbe {
                 jobs.add(
                         new Fanout.Job<>(
                                 network.name(),
-                                () -> task.namespace().call(() -> handshakes.run(window, run))));
+                                () ->
+                                        task.namespace()
+                                                .call(() -> handshakes.run(window, runs.get()))));
                 if (!network.services().isEmpty()) {
                     InetAddress server =
                             InetAddress.ofLiteral(

@@ -19,14 +19,6 @@ import org.junit.jupiter.api.Test;
 /// What a broken way leaves in the kernel's connection tracking must not count as loss once the way is mended.
 class HandshakesIT {
     private static final String NAME = "blt" + ProcessHandle.current().pid() + "syn";
-    private static final String RULES =
-            """
-            flush ruleset
-            table ip t {
-                chain out { type nat hook output priority -100; tcp dport 80 dnat to 127.0.0.1:%d; }
-                chain in { type filter hook input priority 0; tcp dport 81 drop; }
-            }
-            """;
 
     private final NetNamespace namespace = NetNamespace.named(NAME);
     private final Handshakes handshakes =
@@ -58,7 +50,18 @@ class HandshakesIT {
     }
 
     private Attempt probe(int task, int turn) throws InterruptedException {
-        Command.of("nft", "-f", "-").in(namespace).withStdin(RULES.formatted(task)).output();
+        Command.of("nft", "-f", "-")
+                .in(namespace)
+                .withStdin(
+                        """
+                        flush ruleset
+                        table ip t {
+                            chain out { type nat hook output priority -100; tcp dport 80 dnat to 127.0.0.1:%d; }
+                            chain in { type filter hook input priority 0; tcp dport 81 drop; }
+                        }
+                        """
+                                .formatted(task))
+                .output();
         return namespace.call(() -> {
             try (var _ = new ServerSocket(task, 100, InetAddress.getLoopbackAddress())) {
                 return handshakes.run(Duration.ofMillis(60), turn).getFirst();
