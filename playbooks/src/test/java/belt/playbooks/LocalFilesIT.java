@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.core.StopRequest;
 import belt.playbooks.parse.Playbook;
 import belt.playbooks.run.PlayRunner;
+import belt.playbooks.run.Preflight;
 import belt.playbooks.task.TaskEvent;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -68,11 +69,14 @@ class LocalFilesIT {
                                 - debug: {msg: "{{ 'http {' is search('p {') }} {{ 'a[' is search('[[]') }} {{ 'a b' is search('[[:space:]]') }} {{ 'aa' is match('a{,2}$') }}"}
                                 - debug: {msg: "{{ 'y' | bool }} {{ 'my_app2x'.title() }} {% for x in [1, 2] %}{{ loop.previtem | default('-') }}{% endfor %}"}
                                 - debug: {var: nothing}
+                                - {debug: {msg: "{{ ([item] * 2) | join }}"}, loop: [1, 2], register: r, when: r is not defined}
                                 """))
                 .containsExactly(
                         "debug: OK True True False True",
                         "debug: OK False My_App2X -1",
-                        "debug: OK nothing: VARIABLE IS NOT DEFINED!");
+                        "debug: OK nothing: VARIABLE IS NOT DEFINED!",
+                        "debug: OK 11",
+                        "debug: SKIPPED when: r is not defined");
     }
 
     @Test
@@ -97,6 +101,15 @@ class LocalFilesIT {
                 new PlayRunner.Options(false, Map.of(), 1, StopRequest.NEVER),
                 events::add);
         assertThat(events.stream().flatMap(event -> event.lines().stream())).contains("shop", "12");
+        sh("touch roles/app/meta/argument_specs.yml");
+        assertThat(
+                        Preflight.withoutNodes(
+                                        Playbook.parse(
+                                                "site.yml", "- {hosts: all, roles: [app]}", folder),
+                                        new PlayRunner.Options(
+                                                false, Map.of(), 1, StopRequest.NEVER))
+                                .warnings())
+                .anyMatch(line -> line.contains("argument_specs.yml is not read"));
     }
 
     @Test

@@ -50,6 +50,14 @@ final class Arithmetic {
             }
             return text.repeat((int) Math.max(0, times));
         }
+        if (operator.equals("*") && left instanceof List<?> list && right instanceof Long times) {
+            if (times > MAX_TIMES / Math.max(1, list.size())) {
+                throw JinjaException.unsupported(offset, "repeating a list " + times + " times");
+            }
+            return Collections.nCopies((int) Math.max(0, times), list).stream()
+                    .flatMap(List::stream)
+                    .toList();
+        }
         if (left instanceof Long a && right instanceof Long b) {
             return whole(offset, operator, a, b);
         }

@@ -1,8 +1,11 @@
 package belt.playbooks.run;
 
 import belt.playbooks.PlaybookProblem;
+import belt.playbooks.parse.Playbook;
+import belt.playbooks.task.Role;
 import belt.playbooks.task.Task;
 import belt.playbooks.yaml.Mistakes;
+import java.nio.file.Files;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,6 +47,24 @@ public final class Findings {
     /// Notes an include whose name is not known yet.
     void unread(Task task, String until) {
         unread.add(task.place() + ": what " + task.module().word() + " reads is checked " + until);
+    }
+
+    /// Notes what Ansible would read for a play, and belt does not.
+    void passedOver(Playbook.Play play) {
+        Stream.concat(Stream.of(play.folder()), play.roles().stream().map(Role::folder))
+                .flatMap(folder ->
+                        Stream.of(
+                                        "meta/argument_specs.yml",
+                                        "meta/argument_specs.yaml",
+                                        "filter_plugins",
+                                        "test_plugins",
+                                        "lookup_plugins",
+                                        "action_plugins",
+                                        "vars_plugins",
+                                        "library")
+                                .map(folder::resolve))
+                .filter(Files::exists)
+                .forEach(path -> unread.add(path + " is not read, unlike with --ansible"));
     }
 
     void add(Findings other) {

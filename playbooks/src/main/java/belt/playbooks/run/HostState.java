@@ -281,6 +281,7 @@ final class HostState {
                     write(require(own, Source.ROLE_VARS), role.vars());
                     write(require(own, Source.PARAMS), role.params());
                     require(own, Source.PARAMS).put("role_name", role.name());
+                    require(own, Source.PARAMS).put("ansible_role_name", role.name());
                     require(own, Source.PARAMS).put("role_path", role.folder().toString());
                 });
         write(require(own, Source.TASK), inherited.vars());

@@ -62,6 +62,7 @@ final class LookAhead {
     }
 
     Findings findings() throws InterruptedException {
+        findings.passedOver(play);
         for (VarsFile file : play.varsFiles()) {
             var wrong = new Mistakes();
             wrong.in(() ->

@@ -11,6 +11,7 @@ import belt.playbooks.inventory.FolderVars;
 import belt.playbooks.inventory.HostPattern;
 import belt.playbooks.inventory.Inventory;
 import belt.playbooks.parse.Playbook;
+import belt.playbooks.task.Role;
 import belt.playbooks.task.TaskEvent;
 import belt.provision.ssh.connect.SshTarget;
 import belt.provision.step.StepRunner;
@@ -303,6 +304,9 @@ public final class PlayRunner implements AutoCloseable {
                         : options.tags().stream().sorted().toList());
         magic.put("ansible_skip_tags", options.skipTags().stream().sorted().toList());
         magic.put("ansible_verbosity", 0L);
+        List<String> roles = play.roles().stream().map(Role::name).distinct().toList();
+        magic.put("role_names", roles);
+        magic.put("ansible_role_names", roles);
         magic.put("ansible_forks", (long) options.parallel());
         magic.put("ansible_version", VERSION);
         magic.put(

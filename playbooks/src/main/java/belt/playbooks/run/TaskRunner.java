@@ -76,6 +76,9 @@ final class TaskRunner {
             task.control().loop().ifPresent(loop -> done.values().putAll(loop.registered(item)));
             tell(now, host, item, done);
             keepFacts(task, done, told);
+            if (!item.isEmpty()) { // for the next item
+                task.control().register().ifPresent(name -> host.keep(name, done.values()));
+            }
             task = now.inherited().hides() ? now : task; // a failure shows the lines of all items
             results.add(done);
         }
@@ -92,7 +95,9 @@ final class TaskRunner {
                 .ifPresent(name -> told.forEach(each -> each.keep(name, whole.values())));
         if (whole.outcome() == Outcome.FAILED) {
             host.keep("ansible_failed_result", whole.values());
-            host.keep("ansible_failed_task", Map.of("name", task.name()));
+            host.keep(
+                    "ansible_failed_task",
+                    Map.of("name", task.name(), "action", task.module().word()));
             throw failed(task, host, whole);
         }
         return whole.outcome() == Outcome.CHANGED;
