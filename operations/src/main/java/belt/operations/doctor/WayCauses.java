@@ -282,6 +282,10 @@ record WayCauses(ExaminedNode node, List<ExaminedNode> nodes, boolean disturbed)
                                 each.from().isEmpty()
                                         && each.to().equals(first.to())
                                         && Loss.of(each).lost() > 0);
+        // a rule that drops what the node forwards explains this too, even if the trace has missed
+        // it
+        boolean blocked =
+                verdict.findings().stream().anyMatch(each -> each.cause() == Cause.FORWARD_BLOCKED);
         byRule(
                         Cause.NO_WAY_OUT,
                         each ->
@@ -308,7 +312,7 @@ record WayCauses(ExaminedNode node, List<ExaminedNode> nodes, boolean disturbed)
                                                 List.of(node.name()),
                                                 seen,
                                                 Cause.NO_WAY_OUT.command()))
-                                .filter(_ -> !disturbed && !nodeLoses))
+                                .filter(_ -> !disturbed && !nodeLoses && !blocked))
                 .ifPresent(verdict.findings()::add);
     }
 
