@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Files such as `.env`, as `docker compose` reads them: `NAME=value` or `NAME: value`, `export` allowed, quotes around a value
 /// taken away. A quoted value may have several lines. In single quotes everything is text; else variables are filled in. Behind a
@@ -27,19 +28,30 @@ final class DotEnv {
     private final Variables variables;
     private int at;
 
-    private DotEnv(Path file, Variables known) {
+    private DotEnv(Path file, Variables known, Map<String, ? extends @Nullable Object> earlier) {
         this.file = file;
         this.text = OperatorFile.text(file);
-        this.variables = known.orElse(name -> Optional.ofNullable(read.get(name))).inFile();
+        this.variables =
+                known.orElse(name ->
+                                Optional.ofNullable(read.get(name))
+                                        .or(() -> Optional.ofNullable((String) earlier.get(name))))
+                        .inFile();
     }
 
     /// @param known what wins over the file's own variables where its values name them; a name alone takes its value from there
+    /// @param earlier the variables of files before it, which lose against its own
     /// @throws BeltException.InvalidInput with the line of a mistake, but never its text, which may hold a secret
-    static Map<String, String> read(Path file, Variables known) {
-        var reader = new DotEnv(file, known);
+    static Map<String, String> read(
+            Path file, Variables known, Map<String, ? extends @Nullable Object> earlier) {
+        var reader = new DotEnv(file, known, earlier);
         while (reader.next(NOTHING).isPresent() && reader.at < reader.text.length()) {
             MatchResult name = reader.next(NAME).orElseThrow(() -> reader.wrong("no NAME=value"));
-            (name.group(2) == null ? known.find(name.group(1)) : Optional.of(reader.value()))
+            (name.group(2) == null
+                            ? known.find(name.group(1))
+                                    .or(() ->
+                                            Optional.ofNullable(
+                                                    (String) earlier.get(name.group(1))))
+                            : Optional.of(reader.value()))
                     .ifPresent(value -> reader.read.put(name.group(1), value));
         }
         return reader.read;

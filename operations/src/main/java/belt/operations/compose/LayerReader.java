@@ -67,7 +67,13 @@ final class LayerReader {
                 included = new Merging(Tool.COMPOSE, project).files(included, content);
             }
             if (!included.isEmpty()) {
-                layers.add(new Layer(included, List.of()));
+                // a service that extends another takes in its included namesake itself
+                List<List<String>> extending =
+                        document.section(SERVICES).entrySet().stream()
+                                .filter(each -> findParent(each.getValue()).isPresent())
+                                .map(each -> List.of(SERVICES, each.getKey()))
+                                .toList();
+                layers.add(new Layer(included, List.of()).without(new Layer(Map.of(), extending)));
             }
             var below = new Layer(included, document.below().cleared());
             layers.add(
@@ -194,14 +200,30 @@ final class LayerReader {
         return name;
     }
 
-    /// A service, laid over the one that it extends.
+    private static Optional<YamlNode> findParent(YamlNode service) {
+        return Optional.ofNullable(
+                        service.isMapping() ? service.entries(List.of()).get("extends") : null)
+                .filter(parent -> !parent.isNull());
+    }
+
+    private static Map<String, Object> includedService(Document document, String name) {
+        return Layer.copy(
+                Layer.copy(document.below().without(document.below()).content().get(SERVICES))
+                        .get(name));
+    }
+
+    /// A service, laid over the one that it extends, with its included namesake between them.
     private Map<String, Object> service(Document document, String name, YamlNode part) {
-        YamlNode parent = part.isMapping() ? part.entries(List.of()).get("extends") : null;
+        YamlNode parent = findParent(part).orElse(null);
         Map<String, Object> base = Map.of();
-        if (parent != null && !parent.isNull()) {
+        if (parent != null) {
             enter(document.label() + " " + name, parent);
             try {
-                base = extended(document, parent);
+                base =
+                        new Merging(Tool.COMPOSE, document.project())
+                                .service(
+                                        extended(document, parent),
+                                        includedService(document, name));
             } finally {
                 open.removeLast();
             }
@@ -219,7 +241,13 @@ final class LayerReader {
     private static Map<String, Object> withoutRepeats(Map<String, Object> service) {
         for (String key : List.of("ports", "secrets", "configs")) {
             if (service.get(key) instanceof List<?> list) {
-                service.put(key, list.reversed().stream().distinct().toList().reversed());
+                // of two entries for one target the later counts; Compose does not add a config
+                // that is there already
+                service.put(
+                        key,
+                        key.equals("secrets")
+                                ? list.reversed().stream().distinct().toList().reversed()
+                                : list.stream().distinct().toList());
             }
         }
         return service;
@@ -245,9 +273,9 @@ final class LayerReader {
         Map<String, YamlNode> services = source.section(SERVICES);
         YamlNode part = services.get(name);
         Map<String, Object> included =
-                Layer.copy(
-                        Layer.copy(source.below().without(source.below()).content().get(SERVICES))
-                                .get(name));
+                part != null && findParent(part).isPresent()
+                        ? Map.of()
+                        : includedService(source, name);
         if (part == null && included.isEmpty()) {
             String hint = Nearest.hint(name, services.keySet());
             BeltException problem =

@@ -22,7 +22,7 @@ record Merging(Tool tool, Project project) {
 
     private static final Pattern REPLACED =
             Pattern.compile(
-                    "init|(environment|labels|sysctls|logging.options|deploy.labels|deploy.restart_policy)\\..*|deploy.replicas|.*parallelism|healthcheck.retries");
+                    "(environment|labels|sysctls|logging.options|deploy.labels|deploy.restart_policy)\\..*|deploy.replicas|.*parallelism|healthcheck.retries");
 
     Merging(Project project) {
         this(project.tool(), project);
@@ -141,6 +141,9 @@ record Merging(Tool tool, Project project) {
                 && !REPLACED.matcher(path).matches()) {
             project.findings().unlikeStack().add(path + " turned off by a later file");
         }
+        if (stack && isMisread(path, base, over)) {
+            project.findings().unlikeStack().add(path + " of a later file");
+        }
         return switch (path) {
             case "command", "entrypoint", "healthcheck.test" -> over;
             case "ulimits" -> byName(base, over, (_, later) -> later);
@@ -174,6 +177,16 @@ record Merging(Tool tool, Project project) {
                                                 .toList());
                         default -> over;
                     };
+        };
+    }
+
+    /// `docker stack deploy` passes over an empty command and a network's further options, and joins two tests into one.
+    private static boolean isMisread(String path, Object base, Object over) {
+        return switch (path) {
+            case "command", "entrypoint" -> over.equals(List.of()) && !over.equals(base);
+            case "healthcheck.test" -> !over.equals(base);
+            case "networks.*" -> Layer.copy(over).containsKey("driver_opts");
+            default -> false;
         };
     }
 

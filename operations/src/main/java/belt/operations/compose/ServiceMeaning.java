@@ -63,9 +63,8 @@ record ServiceMeaning(Project project) {
         if (service.remove("env_file") instanceof List<?> files) {
             Variables known =
                     project.variables()
-                            .orElse(name -> Optional.ofNullable((String) given.get(name)))
-                            .orElse(name -> Optional.ofNullable((String) all.get(name)));
-            files.forEach(file -> all.putAll(read(Layer.copy(file), known)));
+                            .orElse(name -> Optional.ofNullable((String) given.get(name)));
+            files.forEach(file -> all.putAll(read(Layer.copy(file), known, all)));
         }
         all.putAll(given);
         if (!all.isEmpty()) {
@@ -74,7 +73,8 @@ record ServiceMeaning(Project project) {
     }
 
     /// A file that only `docker compose` can read is read as it does.
-    private Map<String, String> read(Map<String, Object> file, Variables known) {
+    private Map<String, String> read(
+            Map<String, Object> file, Variables known, Map<String, @Nullable Object> earlier) {
         Path path = Path.of(String.valueOf(file.get("path")));
         if (!Files.exists(path)) {
             if (Boolean.FALSE.equals(file.get("required"))) {
@@ -85,14 +85,18 @@ record ServiceMeaning(Project project) {
         }
         boolean raw = file.containsKey("format");
         if (project.tool() == Tool.COMPOSE && !raw) {
-            return DotEnv.read(path, known);
+            return DotEnv.read(path, known, earlier);
         }
         try {
-            return asDocker(path, project.tool() == Tool.COMPOSE ? known : project.variables());
+            return asDocker(
+                    path,
+                    project.tool() == Tool.COMPOSE
+                            ? known.orElse(name -> Optional.ofNullable((String) earlier.get(name)))
+                            : project.variables());
         } catch (BeltException.InvalidInput e) {
             try {
                 if (!raw) {
-                    return DotEnv.read(path, known);
+                    return DotEnv.read(path, known, earlier);
                 }
             } catch (BeltException.InvalidInput other) {
                 e.addSuppressed(other);

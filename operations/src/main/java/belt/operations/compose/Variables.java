@@ -46,7 +46,7 @@ final class Variables {
     Variables withFiles(List<Path> files) {
         var read = new HashMap<String, String>();
         for (Path file : files) {
-            read.putAll(DotEnv.read(file, orElse(name -> Optional.ofNullable(read.get(name)))));
+            read.putAll(DotEnv.read(file, this, read));
         }
         return orElse(name -> {
             if (read.containsKey(name)) {

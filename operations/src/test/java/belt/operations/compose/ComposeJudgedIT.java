@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.client.JsonObject;
+import belt.client.ServiceField;
 import belt.core.BeltException;
 import belt.operations.file.Compose;
 import belt.operations.invocation.Environment;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -32,7 +34,7 @@ class ComposeJudgedIT {
     private static final Path JUDGES = Path.of("/var/cache/belt-judges/bin");
 
     /// What belt refuses by name although a tool takes it.
-    private static final String REFUSALS = ".*(is published twice|one is enough).*";
+    private static final String REFUSALS = ".*(is published twice|one is enough|has two names).*";
 
     private static final Path CASES = Path.of("target/compose-judged").toAbsolutePath();
 
@@ -89,7 +91,11 @@ class ComposeJudgedIT {
                                                     folder,
                                                     "compose",
                                                     Meaning.of(requests(ours, environment)),
-                                                    Meaning.of(requests(theirs, environment)))));
+                                                    Meaning.of(
+                                                            withoutReset(
+                                                                    requests(theirs, environment),
+                                                                    requests(ours, environment),
+                                                                    project.resetVariables)))));
         }
         deployed(folder)
                 .ifPresent(theirs ->
@@ -107,6 +113,28 @@ class ComposeJudgedIT {
                                                 Meaning.inOrder(theirs));
                                     }
                                 }));
+    }
+
+    /// Compose passes over the `!reset` of a variable that was written in a list, and belt follows it.
+    private static Map<String, JsonObject> withoutReset(
+            Map<String, JsonObject> theirs, Map<String, JsonObject> ours, Set<String> reset) {
+        String[] path = ServiceField.container("Env");
+        theirs.forEach((name, spec) -> {
+            List<String> own =
+                    ours.getOrDefault(name, JsonObject.empty()).texts(path).stream()
+                            .map(each -> each.split("=", 2)[0])
+                            .toList();
+            if (spec.has(path)) {
+                spec.put(
+                        spec.texts(path).stream()
+                                .filter(each ->
+                                        own.contains(each.split("=", 2)[0])
+                                                || !reset.contains(each.split("=", 2)[0]))
+                                .toList(),
+                        path);
+            }
+        });
+        return theirs;
     }
 
     private static Map<String, JsonObject> requests(Compose compose, Environment environment) {

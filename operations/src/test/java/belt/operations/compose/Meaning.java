@@ -17,8 +17,17 @@ final class Meaning {
 
     static Map<String, JsonObject> of(Map<String, JsonObject> requests) {
         var all = new TreeMap<String, JsonObject>();
-        requests.forEach(
-                (name, body) -> all.put(name, name.startsWith("services ") ? service(body) : body));
+        requests.forEach((name, body) ->
+                all.put(
+                        name,
+                        name.startsWith("services ")
+                                ? service(body)
+                                : name.startsWith("networks ")
+                                        ? body.put(
+                                                sorted(body.objects("IPAM", "Config")),
+                                                "IPAM",
+                                                "Config")
+                                        : body));
         Collection<String> used =
                 Requests.values(all).entrySet().stream()
                         .filter(each -> each.getKey().matches(".*(Secret|Config)Name"))

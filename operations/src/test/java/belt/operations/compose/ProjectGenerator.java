@@ -3,9 +3,11 @@ package belt.operations.compose;
 import belt.operations.compose.YamlStyles.Plain;
 import belt.operations.compose.YamlStyles.Tagged;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// Draws a folder with compose files and all that they refer to. Half of the seeds keep to what `docker stack deploy` takes.
@@ -21,6 +23,9 @@ final class ProjectGenerator {
 
     /// Path → text.
     final Map<String, String> files = new TreeMap<>();
+
+    /// Those that a `!reset` names.
+    final Set<String> resetVariables = new HashSet<>();
 
     /// Those that are given to the tools, in this order.
     final List<String> given = new ArrayList<>();
@@ -147,6 +152,12 @@ final class ProjectGenerator {
         return content;
     }
 
+    private String resetVariable() {
+        String name = values.variable();
+        resetVariables.add(name);
+        return name;
+    }
+
     private Map<String, Object> tag(Map<String, Object> service) {
         if (!values.classic()) {
             service.replaceAll((key, value) ->
@@ -166,7 +177,7 @@ final class ProjectGenerator {
                 service.put(
                         key,
                         key.equals("environment") && dice.chance(60)
-                                ? Map.of(values.variable(), reset)
+                                ? Map.of(resetVariable(), reset)
                                 : reset);
             }
         }
