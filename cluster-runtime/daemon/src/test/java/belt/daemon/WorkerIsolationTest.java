@@ -5,6 +5,7 @@ import static belt.daemon.Stored.known;
 import static belt.daemon.Stored.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.api.ImageMessage;
 import belt.api.Message;
 import belt.api.MessageCodec;
 import belt.core.RandomId;
@@ -179,7 +180,14 @@ class WorkerIsolationTest {
             for (String text :
                     List.of(hidden, "hidden", silent.value(), other.id().value(), request)) {
                 for (Message each : new EveryMessage(ids, text).all()) {
-                    send(member, each);
+                    // a request for a layer has a stream of its own, which its refusal closes
+                    send(
+                            each instanceof ImageMessage.ToHolder
+                                    ? client.connect(
+                                            DialOptions.member(address, () -> worker, clock),
+                                            asWorker)
+                                    : member,
+                            each);
                     send(stranger, each);
                 }
                 send(member, hello); // one of them was a greeting with another description

@@ -174,7 +174,9 @@ class RightsTest {
     void whoeverChangesTheClusterItselfIsAnAdministrator() {
         assertThat(api.routes())
                 .filteredOn(route -> !route.method().matches("GET|HEAD"))
-                .filteredOn(route -> route.pattern().matches("/(swarm|nodes|belt/v1/(?!net)).*"))
+                // networks and images belong to deployments
+                .filteredOn(
+                        route -> route.pattern().matches("/(swarm|nodes|belt/v1/(?!net|images)).*"))
                 .hasSizeGreaterThan(10)
                 .allMatch(route -> route.needed() == Permission.ADMIN);
         assertThat(api.routes())
