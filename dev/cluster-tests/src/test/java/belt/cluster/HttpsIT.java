@@ -20,7 +20,7 @@ class HttpsIT extends SharedCluster {
             for node in node{1..3}; do
                 belt ip $node >$node
                 belt --host $node docker import - app <haproxy.tar
-                tar -c haproxy-source | belt ssh $node -- 'tar -x -C /srv; rm -f /etc/apt/sources.list.d/*; : >/etc/apt/sources.list'
+                tar -c haproxy-source | belt ssh $node -- 'tar -x -C /srv; dpkg -P haproxy; rm -f /usr/sbin/haproxy /etc/apt/sources.list.d/*; : >/etc/apt/sources.list'
             done
             ip -o route get $(<node1) | grep -oP 'src \\K\\S+' >host
             certificate() {

@@ -106,6 +106,7 @@ class ImagesIT extends SharedCluster {
         aFailingBuildShowsItsLastLines();
         aWorkerBuildsIfItIsLabelled();
         imagesArePushed();
+        aPushedImageIsABase();
         aPublicImageIsPulledOnce();
         aFullDiskLosesOnlyUnusedImages();
     }
@@ -150,6 +151,16 @@ class ImagesIT extends SharedCluster {
                                 "belt node update --label-add belt.builder=true node3; echo three >app/page"))
                 .contains("building shop_web on node3");
         assertEveryTaskHas("three");
+    }
+
+    private void aPushedImageIsABase() {
+        sh.ok(
+                "cp app/Dockerfile good; sed -i '/^CMD/a COPY --from=belt.internal/tool:1 /version /www/page' app/Dockerfile");
+        assertThat(deploy("true")).contains("building shop_web on node3");
+        assertEveryTaskHas("1");
+        assertThat(sh.fails(3, "sed -i s/tool:1/tool:9/ app/Dockerfile; belt stack deploy shop"))
+                .contains("the cluster has no image belt.internal/tool:9");
+        deploy("mv good app/Dockerfile");
     }
 
     private void imagesArePushed() throws InterruptedException {

@@ -36,9 +36,9 @@ class TutorialIT {
 
     /// @param shown the lines of output that the page shows
     private record Run(String line, int exitCode, List<String> shown) implements Step {
-        /// A failing task runs for a moment, and a node that has just rebooted needs one to forward connections.
+        /// A failing task runs for a moment, and one that has moved needs one to get connections.
         boolean mayBeRepeated() {
-            return line.startsWith("belt why ") || line.startsWith("curl ");
+            return line.startsWith("belt why ") || line.matches("sh visit \\$\\(belt ip \\w+\\)");
         }
     }
 
@@ -49,17 +49,21 @@ class TutorialIT {
                 .hasAtLeastOneElementOfType(Write.class)
                 .hasAtLeastOneElementOfType(Run.class);
         Needs.assumeMet();
+        List.of("haproxy", "restic", "openssl").forEach(Needs::assumeProgram);
         Operator operator =
                 new Operator(Operator.CLONE, folder)
                         .with(Map.of("PATH", Operator.CLONE + ":" + System.getenv("PATH")));
         try {
             for (Step step : steps) {
                 switch (step) {
-                    case Write(var name, var text) -> operator.file(name, text);
+                    case Write(var name, var text) -> {
+                        Files.createDirectories(folder.resolve(name).getParent());
+                        operator.file(name, text);
+                    }
                     case Run run -> check(operator, run);
                 }
             }
-            assertThat(folder.resolve(".belt/tutorial")).doesNotExist();
+            assertThat(folder.resolve(".belt/shop")).doesNotExist();
         } catch (AssertionError e) {
             System.err.println(operator.portrait(NODES));
             throw e;

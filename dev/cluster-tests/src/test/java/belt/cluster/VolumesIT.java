@@ -61,7 +61,7 @@ class VolumesIT extends SharedCluster {
                         belt create 1gb 'node[1:4]'; belt init node1; belt join node2
                         for node in node{2..4}; do
                             belt --host $node docker import -c "ENV PATH=$bin:/bin" - postgres <postgres.tar
-                            belt scp /usr/bin/restic $node:/usr/bin/
+
                         done
                         """);
         deploy("right");

@@ -29,6 +29,7 @@ final class BuildFolder {
 
     private final Path root;
     private final String dockerfile;
+    private final String instructions;
     private final DockerIgnore ignore;
 
     /// Files that the engine needs, by name. It removes them again as the added `.dockerignore` says.
@@ -45,6 +46,7 @@ final class BuildFolder {
         this.ignore = DockerIgnore.parse(ignoreFile, rules);
         Path real = inline.isEmpty() ? file.toRealPath() : root;
         String name = root.relativize(real).toString();
+        this.instructions = inline.isEmpty() ? text(real) : inline;
         if (inline.isEmpty()
                 && real.startsWith(root)
                 && !ignore.excludes(name)
@@ -53,7 +55,7 @@ final class BuildFolder {
             return;
         }
         this.dockerfile = ADDED;
-        added.put(ADDED, inline.isEmpty() ? text(real) : inline);
+        added.put(ADDED, instructions);
         boolean wanted = Files.exists(root.resolve(IGNORE)) && !ignore.excludes(IGNORE);
         added.put(IGNORE, rules + "\n" + ADDED + "\n" + (wanted ? "" : IGNORE + "\n"));
     }
@@ -65,6 +67,11 @@ final class BuildFolder {
     /// Its name in the archive.
     String dockerfile() {
         return dockerfile;
+    }
+
+    /// The Dockerfile's text.
+    String instructions() {
+        return instructions;
     }
 
     /// Writes the archive, all but its end.

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// What an image is built from. The tag of its name is a digest of all that, so the name says whether it was built before.
 public final class BuildSource {
@@ -27,6 +28,7 @@ public final class BuildSource {
     private final String content;
     private final Map<String, String> options;
     private final List<String> architectures;
+    private final List<String> bases;
     private final ClusterImage image;
 
     private BuildSource(String service, String place, JsonObject build) throws IOException {
@@ -39,7 +41,8 @@ public final class BuildSource {
                                 build.has("dockerfile") ? build.text("dockerfile") : "Dockerfile"),
                         build.text("dockerfile_inline"));
         this.content = folder.write(new TarOutput(OutputStream.nullOutputStream()));
-        this.options = options(build, folder.dockerfile());
+        this.bases = BaseImages.of(folder.instructions(), build.textMap("args"));
+        this.options = options(build, folder.dockerfile(), bases);
         this.architectures =
                 build.texts("platforms").stream()
                         .map(each ->
@@ -82,7 +85,8 @@ public final class BuildSource {
         return name.isEmpty() ? "image" : name;
     }
 
-    private static Map<String, String> options(JsonObject build, String dockerfile) {
+    private static Map<String, String> options(
+            JsonObject build, String dockerfile, List<String> bases) {
         var options = new TreeMap<String, String>();
         options.put("dockerfile", dockerfile);
         options.put("target", build.text("target"));
@@ -91,6 +95,11 @@ public final class BuildSource {
         options.put("labels", Json.compact(new TreeMap<>(build.textMap("labels"))));
         options.put("nocache", build.flag("no_cache") ? "1" : "");
         options.put("pull", build.flag("pull") ? "1" : "");
+        options.put(
+                ClusterImage.BASES,
+                bases.stream()
+                        .filter(base -> ClusterImage.find(base).isPresent())
+                        .collect(Collectors.joining(",")));
         options.values().removeIf(String::isEmpty);
         return options;
     }
@@ -98,6 +107,11 @@ public final class BuildSource {
     /// Not pinned.
     public ClusterImage image() {
         return image;
+    }
+
+    /// The images that it builds on or copies from.
+    public List<String> bases() {
+        return bases;
     }
 
     /// Those that the file allows, as images name them; empty for any.

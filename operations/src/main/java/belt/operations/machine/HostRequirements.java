@@ -10,9 +10,11 @@ import belt.operations.invocation.Prompt;
 import belt.operations.state.SecretWords;
 import belt.provider.Missing;
 import belt.provider.ProviderType;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What a provider needs on the operator's own host: looked up before anything is made, installed only with consent.
 ///
@@ -40,6 +42,19 @@ public record HostRequirements(
         boolean hello = !provider.name().equals("local") || HelloSource.isReady();
         return new HostRequirements(
                 packages, hello ? List.of() : List.of(HelloSource.PACKAGE), blocking);
+    }
+
+    /// With those of some packages that this host lacks: its local machines get their programs from it.
+    ///
+    /// @param programs each in a package of its name
+    public HostRequirements with(List<String> programs) {
+        Stream<String> lacking =
+                programs.stream()
+                        .filter(name ->
+                                Stream.of("/usr/bin", "/usr/sbin")
+                                        .noneMatch(folder -> Files.exists(Path.of(folder, name))));
+        return new HostRequirements(
+                Stream.concat(packages.stream(), lacking).toList(), optional, blocking);
     }
 
     /// The same with nothing optional: all of it is needed.

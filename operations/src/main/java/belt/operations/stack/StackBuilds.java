@@ -60,6 +60,11 @@ public final class StackBuilds {
         return compose;
     }
 
+    /// The images that the builds begin with.
+    public Stream<String> bases() {
+        return builds.values().stream().flatMap(build -> build.source().bases().stream());
+    }
+
     /// Whether a stack builds this image.
     static boolean builds(StackSpec stack, String image) {
         return stack.compose().section("services").values().stream()

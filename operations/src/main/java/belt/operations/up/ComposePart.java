@@ -6,6 +6,7 @@ import belt.client.PublishedPort;
 import belt.client.ServiceDocument;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.route.Route;
 import belt.operations.api.Apis;
 import belt.operations.cluster.HelloSource;
 import belt.operations.clusterfile.ClusterFile;
@@ -22,6 +23,7 @@ import belt.operations.stack.StackBuilds;
 import belt.operations.stack.StackPlan;
 import belt.operations.stack.StackRun;
 import belt.operations.stack.StackSpec;
+import belt.operations.volume.BackupJob;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// The application that a cluster's file describes in compose files beside its own services: a stack of the cluster.
@@ -114,11 +117,27 @@ public final class ComposePart {
                 .toList();
     }
 
-    /// Whether any service runs the image `hello`.
+    /// The Debian packages that nodes install for routes and backups.
+    public List<String> nodePackages() {
+        var packages = new TreeSet<String>();
+        for (JsonObject service : spec.map(stack -> stack.services().values()).orElse(List.of())) {
+            if (!Route.find(service.textMap("Labels")).isEmpty()) {
+                packages.add("haproxy");
+            }
+            if (service.textMap("Labels").containsKey(BackupJob.LABEL)) {
+                packages.add("restic");
+            }
+        }
+        return List.copyOf(packages);
+    }
+
+    /// Whether any service runs the image `hello`, or is built on it.
     public boolean runsHello() {
-        return Stream.concat(
+        return Stream.of(
                         file.services().stream().map(service -> service.wanted().image()),
-                        spec.stream().flatMap(stack -> stack.images().stream()))
+                        spec.stream().flatMap(stack -> stack.images().stream()),
+                        builds.stream().flatMap(StackBuilds::bases))
+                .flatMap(images -> images)
                 .anyMatch(HelloSource::makes);
     }
 

@@ -166,4 +166,35 @@ class BuildSourceTest {
         assertThatThrownBy(() -> source(build()))
                 .hasMessageEndingWith(".dockerignore:2: '[b' is no pattern");
     }
+
+    @Test
+    void namesTheClustersImagesThatItNeeds() throws IOException {
+        write(
+                "app/Dockerfile",
+                """
+                ARG BASE=alpine
+                ARG TAG="3"
+                # FROM belt.internal/comment
+                from --platform=linux/amd64 \\
+                  $BASE as base
+                FROM belt.internal/tool:${TAG}
+                FROM ${LAST:-hello}
+                COPY --chown=1 --from=belt.internal/files:2 /a /b
+                COPY --from=base /a /b
+                ENV NO=belt.internal/value
+                """);
+
+        BuildSource source = source(build().put("belt.internal/own", "args", "BASE"));
+
+        assertThat(source.bases())
+                .containsExactly(
+                        "belt.internal/own",
+                        "belt.internal/tool:3",
+                        "hello",
+                        "belt.internal/files:2",
+                        "base");
+        assertThat(source.options())
+                .containsEntry(
+                        "bases", "belt.internal/own,belt.internal/tool:3,belt.internal/files:2");
+    }
 }

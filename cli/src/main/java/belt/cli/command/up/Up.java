@@ -271,8 +271,14 @@ final class Up implements Command {
                                         step instanceof UpStep.Provision
                                                 || step instanceof UpStep.LoadImage)
                         && compose.runsHello();
+        boolean makes = steps.stream().anyMatch(UpStep.MakeMachines.class::isInstance);
         return needs.stream()
-                .map(HostRequirements::of)
+                .map(type ->
+                        HostRequirements.of(type)
+                                .with(
+                                        makes && type.name().equals("local")
+                                                ? compose.nodePackages()
+                                                : List.of()))
                 .map(each -> loads ? each.all() : each)
                 .toList();
     }

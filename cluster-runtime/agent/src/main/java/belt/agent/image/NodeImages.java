@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,9 +127,19 @@ public final class NodeImages {
     /// @see EngineImages#build
     public String build(Map<String, String> options, InputStream context, Consumer<String> output)
             throws InterruptedException {
+        var ofEngine = new HashMap<>(options);
+        String bases = Objects.requireNonNullElse(ofEngine.remove(ClusterImage.BASES), "");
         return using(
                 NodeImageProblem.BAD_ARCHIVE,
-                () -> adopt(engine.images().build(options, context, output)));
+                () -> {
+                    for (ClusterImage base :
+                            Stream.of(bases.split(",", -1))
+                                    .flatMap(name -> ClusterImage.find(name).stream())
+                                    .toList()) {
+                        provide(base);
+                    }
+                    return adopt(engine.images().build(ofEngine, context, output));
+                });
     }
 
     /// Pulls an image from its registry, and keeps it.

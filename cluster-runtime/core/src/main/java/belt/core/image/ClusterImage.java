@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
 public record ClusterImage(String repository, String tag, String digest) {
     public static final String HOST = "belt.internal";
 
+    /// The parameter of a build that names, with commas, the images of the cluster that its Dockerfile needs.
+    public static final String BASES = "bases";
+
     private static final String PART = "[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*";
     private static final Pattern DIGEST = Pattern.compile("sha256:[0-9a-f]{64}");
     private static final Pattern NAME =

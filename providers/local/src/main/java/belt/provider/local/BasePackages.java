@@ -41,7 +41,9 @@ final class BasePackages {
                     "psmisc",
                     "python3", // for Ansible's modules
                     "python3-apt",
-                    "rsync");
+                    "rsync",
+                    "haproxy", // machines reach no package source, and routes need it
+                    "restic");
 
     /// Additional packages for `init=systemd`.
     static final List<String> SYSTEMD = List.of("systemd", "systemd-sysv", "dbus");

@@ -28,7 +28,8 @@ public final class ClusterImagesApi {
                     "labels",
                     "networkmode",
                     "nocache",
-                    "pull");
+                    "pull",
+                    ClusterImage.BASES);
 
     private final LocalNode local;
 
