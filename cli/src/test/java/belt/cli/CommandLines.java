@@ -128,6 +128,7 @@ final class CommandLines {
                     cluster new --driver fake next
                     cluster update region=a
                     cluster rm prod
+                    cluster autoscale
                     cluster backup demo.backup
                     cluster restore saved.backup node3
                     init node3

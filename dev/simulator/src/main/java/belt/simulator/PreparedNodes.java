@@ -1,5 +1,7 @@
 package belt.simulator;
 
+import belt.core.Secret;
+import belt.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,6 +41,19 @@ public final class PreparedNodes {
                 port,
                 tls,
                 (remotes, token) -> nodes.join(name, address, remotes.getFirst(), token).value());
+    }
+
+    /// Lets a worker join the first manager, as its first boot would.
+    ///
+    /// @return ends it
+    public Runnable join(String name, Secret ticket) throws InterruptedException, SimulationFailed {
+        NodeId node = nodes.join(name, "127.0.0.1", managers.getFirst().address(), ticket);
+        return () -> nodes.end(node);
+    }
+
+    /// The first manager's.
+    public ManagerApi api() {
+        return managers.getFirst().api();
     }
 
     /// Ends the processes. The workers end with this one.

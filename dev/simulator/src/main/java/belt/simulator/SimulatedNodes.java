@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -50,6 +51,7 @@ final class SimulatedNodes implements AutoCloseable {
     private final NodeTimers timer = new NodeTimers();
     private final InstantExecutor executor = new InstantExecutor();
     private final List<Agent> agents = Collections.synchronizedList(new ArrayList<>());
+    private final Map<NodeId, Agent> byNode = new ConcurrentHashMap<>();
     private final AtomicLong sessions = new AtomicLong();
     private final Queue<CertificateRequest> requests = new ArrayDeque<>();
 
@@ -161,12 +163,22 @@ final class SimulatedNodes implements AutoCloseable {
                                 clock,
                                 new SplittableRandom(hostname.hashCode())));
         agents.add(agent);
+        byNode.put(node.id(), agent);
         agent.start();
         if (!welcome.await(SESSION.toMillis(), java.util.concurrent.TimeUnit.MILLISECONDS)) {
             throw new SimulationFailed(
                     hostname + " got no session within " + SESSION.toSeconds() + " s");
         }
         return node.id();
+    }
+
+    /// Ends a node, as its machine would.
+    void end(NodeId node) {
+        Agent agent = byNode.remove(node);
+        if (agent != null) {
+            agents.remove(agent);
+            agent.close();
+        }
     }
 
     private static NodeDescription description(String hostname) {

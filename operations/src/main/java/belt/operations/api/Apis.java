@@ -10,6 +10,7 @@ import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.core.group.GroupLabels;
 import belt.operations.certificate.CertificateInspector;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
@@ -23,6 +24,7 @@ import belt.operations.state.ClusterState;
 import belt.operations.state.SecretWords;
 import belt.provider.IpAddress;
 import belt.provider.Machine;
+import belt.provider.MachineState;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -285,7 +287,24 @@ public final class Apis implements Connections.Kept {
         }
     }
 
+    /// The node that this belt runs on, as the controller of groups. A cloud's firewall keeps it from the managers' public addresses.
+    public Optional<Machine> findOwnNode() {
+        return invocation
+                .environment()
+                .variable(GroupLabels.OWN_NODE)
+                .map(address ->
+                        Machine.named(address, address, "generic", cluster.name())
+                                .addresses(List.of(address))
+                                .state(MachineState.ACTIVE, null)
+                                .build());
+    }
+
     private Reached searchManager() throws InterruptedException {
+        Optional<Machine> own = findOwnNode();
+        if (own.isPresent()) {
+            ClusterClient client = client(own.get(), false);
+            return new Reached(own.get(), client, client.ping());
+        }
         Reached first = reach(HEAD_START);
         if (first.manager()) {
             return first;

@@ -27,6 +27,9 @@ public final class MachineLabels {
     /// The label of machines that are kept for a while only: an RFC 3339 time, after which `belt gc` offers them.
     public static final String EXPIRES = "belt.expires-at";
 
+    /// The label, with the value `true`, of machines that the controller of groups has made.
+    public static final String AUTOSCALED = "belt.autoscaled";
+
     /// Who made a machine: `ada@laptop`.
     public static final String CREATOR = "belt.creator";
 

@@ -24,6 +24,9 @@ public final class NodeLabels {
     /// On the new node from then on: the names of the nodes whose place it has, with commas between them.
     public static final String REPLACED = "belt.replaced";
 
+    /// From the controller's decision to remove a node of a group until it is gone: `dead` or `idle`.
+    public static final String RETIRING = "belt.retiring";
+
     /// Those that belong to an operation on a node, and not to its place.
     public static final Set<String> OF_OPERATIONS =
             Set.of(REPLACED_BY, UPGRADING, EVACUATED, RESTARTING);

@@ -1,12 +1,17 @@
 package belt.operations.clusterfile;
 
 import belt.client.ServiceDocument;
+import belt.operations.cluster.MachineLabels;
 import belt.operations.cluster.PoolRequest;
 import belt.provision.system.SystemRelease;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What a cluster's file asks for. `docs/reference/belt-yaml.md` describes every key.
 ///
@@ -15,12 +20,14 @@ import java.util.Set;
 /// @param services services, in the file's order
 /// @param compose paths of compose files that describe the application; each is laid over those before it
 /// @param pool where the subnets of networks come from
+/// @param rules those of its machines whose number changes
 public record ClusterFile(
         String name,
         List<Machines> machines,
         List<Service> services,
         List<String> compose,
-        PoolRequest pool) {
+        PoolRequest pool,
+        GroupRules rules) {
     public ClusterFile {
         machines = List.copyOf(machines);
         services = List.copyOf(services);
@@ -33,6 +40,41 @@ public record ClusterFile(
                 .filter(Machines::manager)
                 .mapToLong(group -> group.names().size())
                 .sum();
+    }
+
+    /// The same with as many machines of each {@link Group} as `belt up` is to have.
+    ///
+    /// @param existing names of machines
+    public ClusterFile sized(Set<String> existing) {
+        return withGroups(group -> group.namesAmong(existing));
+    }
+
+    /// The same with each {@link Group} at its `max`.
+    public ClusterFile largest() {
+        return withGroups(group -> group.machines().names().subList(0, group.max()));
+    }
+
+    private ClusterFile withGroups(Function<Group, List<String>> names) {
+        Set<String> places =
+                rules.groups().stream()
+                        .map(group -> group.machines().where())
+                        .collect(Collectors.toSet());
+        Stream<Machines> groups =
+                rules.groups().stream()
+                        .map(group ->
+                                group.machines()
+                                        .with(names.apply(group), group.machines().options()))
+                        .filter(group -> !group.names().isEmpty());
+        return new ClusterFile(
+                name,
+                Stream.concat(
+                                machines.stream().filter(each -> !places.contains(each.where())),
+                                groups)
+                        .toList(),
+                services,
+                compose,
+                pool,
+                rules);
     }
 
     /// All machine names, in the file's order.
@@ -71,6 +113,16 @@ public record ClusterFile(
             names = List.copyOf(names);
             labels = Map.copyOf(labels);
             options = Map.copyOf(options);
+        }
+
+        /// The labels that their provider keeps.
+        public Map<String, String> machineLabels() {
+            var kept = new HashMap<String, String>();
+            if (!engine) {
+                kept.put(MachineLabels.ENGINE, MachineLabels.NO_ENGINE);
+            }
+            system.ifPresent(release -> kept.put(MachineLabels.SYSTEM, release.text()));
+            return kept;
         }
 
         /// As many machines as these names, of the same kind.

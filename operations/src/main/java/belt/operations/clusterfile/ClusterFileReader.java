@@ -26,11 +26,14 @@ public final class ClusterFileReader {
                     "machines",
                     "services",
                     "compose",
+                    GroupKeys.KEY,
                     PoolRequest.KEY,
                     PoolRequest.MASK_KEY);
     private static final List<String> MACHINE =
             List.of(
                     "name",
+                    "min",
+                    "max",
                     "role",
                     "size",
                     "provider",
@@ -76,8 +79,10 @@ public final class ClusterFileReader {
                         ? Providers.recorded(part(top, "provider").text())
                         : "local";
         var machines = new ArrayList<ClusterFile.Machines>();
+        var groups = new ArrayList<Group>();
         for (YamlNode part : root.require(top, "machines").elements()) {
             machines.add(machines(part, provider, maxNames));
+            GroupKeys.group(part, part.entries(MACHINE), machines.getLast()).ifPresent(groups::add);
         }
         refuseTwice(machines, root);
         var services = new ArrayList<ClusterFile.Service>();
@@ -91,7 +96,14 @@ public final class ClusterFileReader {
                                             part,
                                             Path.of(label).toAbsolutePath().resolveSibling(""))));
         }
-        var file = new ClusterFile(name, machines, services, compose(label, top), pool(top));
+        var file =
+                new ClusterFile(
+                        name,
+                        machines,
+                        services,
+                        compose(label, top),
+                        pool(top),
+                        GroupKeys.rules(root, top.get(GroupKeys.KEY), groups));
         if (file.managers() == 0) {
             throw root.require(top, "machines")
                     .bad(YamlProblem.BAD_VALUE, "no machine has the role manager")
@@ -99,6 +111,22 @@ public final class ClusterFileReader {
                             "write role: manager at one group of machines; 1, 3 or 5 managers make sense");
         }
         return file;
+    }
+
+    /// Reads {@link GroupRules#text}.
+    static GroupRules rules(String label, String text) {
+        YamlNode root = YamlNode.read(label, text);
+        Map<String, YamlNode> top = root.entries(TOP);
+        List<Group> groups =
+                root.require(top, "machines").elements().stream()
+                        .flatMap(part ->
+                                GroupKeys.group(
+                                        part,
+                                        part.entries(MACHINE),
+                                        machines(part, "local", Integer.MAX_VALUE))
+                                        .stream())
+                        .toList();
+        return GroupKeys.rules(root, top.get(GroupKeys.KEY), groups);
     }
 
     private static PoolRequest pool(Map<String, YamlNode> top) {

@@ -2,6 +2,7 @@ package belt.operations.credential;
 
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.group.GroupLabels;
 import belt.operations.invocation.Environment;
 import belt.provider.Credentials;
 import belt.provider.ProviderOption;
@@ -23,6 +24,9 @@ public record CredentialFinder(Environment environment) {
     public Credentials find(ProviderType type, Optional<String> named) throws InterruptedException {
         if (type.options().stream().noneMatch(ProviderOption::secret)) {
             return Credentials.none();
+        }
+        if (environment.variable(GroupLabels.OWN_NODE).isPresent()) {
+            return fromEnvironment(type);
         }
         AccountFile file = AccountFile.of(environment);
         Optional<String> name = named.or(() -> environment.variable("BELT_ACCOUNT"));

@@ -1,6 +1,7 @@
 package belt.operations.dashboard;
 
 import belt.client.EventStream.Event;
+import belt.core.group.GroupLabels;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,6 +22,9 @@ public final class EventText {
             // the slot of a global service is its node's id, and the node is named already
             String task = where.isEmpty() ? subject : subject.replaceFirst("\\.[a-z0-9]{25}$", "");
             return task + " " + past(event.action()) + where + error;
+        }
+        if (event.type().equals(GroupLabels.EVENT)) {
+            return subject + ": " + attributes.get("decision");
         }
         String changes = changes(attributes);
         return subject + (changes.isEmpty() ? " " + past(event.action()) : ": " + changes);

@@ -74,7 +74,9 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
         List<ManagerPlace> managers = ManagerPlace.of(clusterContext.cluster(), nodes);
         List<JoinScript.Manager> inOneSite =
                 manager.node().managers().stream().map(JoinScript.Manager::near).toList();
-        shelve(nodes, bundles);
+        if (Apis.of(clusterContext).findOwnNode().isEmpty()) { // else belt up has done it
+            shelve(nodes, bundles);
+        }
         boolean engine = !MachineLabels.NO_ENGINE.equals(spec.labels().get(MachineLabels.ENGINE));
         var script =
                 new JoinScript(
@@ -131,7 +133,8 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
         return spec.userData().startsWith("#!") ? spec.userData() : "";
     }
 
-    private List<NodeBundle> bundles() {
+    /// Those that joining machines may get.
+    public List<NodeBundle> bundles() {
         NodeBundles known = NodeBundles.of(clusterContext.environment());
         return ARCHITECTURES.stream().flatMap(arch -> known.find(arch).stream()).toList();
     }

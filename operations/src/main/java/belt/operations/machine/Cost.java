@@ -56,16 +56,22 @@ public record Cost(@Nullable Price price) {
         }
     }
 
+    /// Whether it is known, and no more than a budget.
+    public boolean isWithin(String budget) {
+        BigDecimal limit = amount(budget);
+        boolean hourly = budget.toLowerCase(Locale.ROOT).endsWith("/hour");
+        return price != null && (hourly ? price.perHour() : price.perMonth()).compareTo(limit) <= 0;
+    }
+
     private void check(String text) {
-        boolean hourly = text.toLowerCase(Locale.ROOT).endsWith("/hour");
-        BigDecimal limit = amount(text);
+        boolean within = isWithin(text);
         if (price == null) {
             throw new BeltException.Refused(
                             CreationProblem.OVER_BUDGET,
                             "the provider does not tell what these machines cost")
                     .withDetail("a budget of " + text + " cannot be kept");
         }
-        if ((hourly ? price.perHour() : price.perMonth()).compareTo(limit) > 0) {
+        if (!within) {
             throw new BeltException.Refused(
                     CreationProblem.OVER_BUDGET,
                     "these machines cost " + price + ", the budget is " + text);

@@ -149,7 +149,8 @@ public final class MachineOperations {
         }
     }
 
-    private CreateRequest request(String provider, MachineRequest spec) {
+    /// What a provider is asked for.
+    public CreateRequest request(String provider, MachineRequest spec) {
         String key =
                 new ClusterKeys(clusterContext.cluster(), clusterContext.environment().clock())
                         .sshPublicKey();

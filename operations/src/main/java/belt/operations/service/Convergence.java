@@ -11,6 +11,7 @@ import belt.core.Deadline;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.api.Polling;
+import belt.operations.group.GroupStatus;
 import belt.operations.invocation.Invocation;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,10 +23,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Waits until services match their spec and have stayed so for the monitor time, as the docker CLI counts.
 public final class Convergence {
     private static final Duration MONITOR = Duration.ofSeconds(5);
+
+    /// How long the controller of groups may take to begin with machines for tasks that find no node.
+    private static final Duration CONTROLLER = Duration.ofSeconds(15);
+
     private static final Set<String> OVER =
             Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned");
 
@@ -158,6 +164,9 @@ public final class Convergence {
 
         private Count last = new Count(0, 0, -1, "", Instant.MAX);
 
+        /// When the controller of groups was last seen at work, or first looked for.
+        private @Nullable Instant controllerSeen;
+
         /// @param begun tasks that had run for the monitor time by then are stable
         Wait(String service, Instant begun) {
             this.service = service;
@@ -232,10 +241,20 @@ public final class Convergence {
                                             .noneMatch(node ->
                                                     node.state().equals("unknown")
                                                             && !node.waits()))
+                    .filter(stall -> !stall.attempts().isEmpty() || !machinesMayCome(client))
                     .ifPresent(stall -> {
                         progress.failed(name, stall.reason());
                         throw Stalled.problem(client, name, stall);
                     });
+        }
+
+        private boolean machinesMayCome(ClusterClient client) {
+            Instant now = invocation.environment().clock().instant();
+            GroupStatus status = GroupStatus.in(client.cluster().textMap("Spec", "Labels"));
+            if (controllerSeen == null || !status.doing().isEmpty()) {
+                controllerSeen = now;
+            }
+            return status.runs(now) && now.isBefore(controllerSeen.plus(CONTROLLER));
         }
     }
 

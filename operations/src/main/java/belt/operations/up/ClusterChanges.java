@@ -7,6 +7,7 @@ import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.PoolRequest;
+import belt.operations.clusterfile.AppliedNode;
 import belt.operations.clusterfile.ClusterFile;
 import belt.operations.join.ClusterPool;
 import belt.operations.join.Joiner;
@@ -34,7 +35,7 @@ public final class ClusterChanges {
         return new NodeChanges(clusterContext, apis);
     }
 
-    private ApiChanges manager() throws InterruptedException {
+    ApiChanges manager() throws InterruptedException {
         return apis.changes(apis.manager().client());
     }
 

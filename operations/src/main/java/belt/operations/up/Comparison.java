@@ -45,7 +45,7 @@ public record Comparison(
         CurrentState all =
                 StateReader.currentState(file, compose.runsHello(), clusterContext, apis, save);
         CurrentState currentState = compose.besides(all);
-        Feasibility.check(file, currentState);
+        Feasibility.check(file.largest(), currentState);
         CpuCheck.check(file, currentState, clusterContext);
         boolean grows =
                 !currentState.nodes().isEmpty()
@@ -61,9 +61,15 @@ public record Comparison(
                         file, currentState, SizeNames.of(file, currentState, clusterContext));
         PoolCheck.check(file, steps, currentState, clusterContext, apis);
         List<StackPlan> stacks = whole ? compose.plan(apis, all) : List.of();
+        var every =
+                new ArrayList<>(
+                        new FileRules(file, compose, clusterContext).around(steps, all, apis));
+        if (whole) {
+            every.addAll(GroupsPart.steps(file, all, clusterContext));
+        }
         return new Comparison(
                 currentState,
-                new FileRules(file, compose, clusterContext).around(steps, all, apis),
+                every,
                 stacks,
                 whole && compose.givesPorts(all),
                 waiting(compose.allServices(), all),
@@ -78,7 +84,10 @@ public record Comparison(
         PoolCheck.checkNew(file, steps, planned);
         return new Comparison(
                 CurrentState.NOTHING,
-                new FileRules(file, compose, planned).aroundNew(steps),
+                Stream.concat(
+                                new FileRules(file, compose, planned).aroundNew(steps).stream(),
+                                GroupsPart.steps(file, CurrentState.NOTHING, planned).stream())
+                        .toList(),
                 compose.planNew(),
                 false,
                 List.of(),

@@ -4,6 +4,7 @@ import belt.client.PublishedPort;
 import belt.client.ServiceDocument;
 import belt.core.BeltException;
 import belt.core.Constraint;
+import belt.operations.clusterfile.AppliedNode;
 import belt.operations.clusterfile.ClusterFile;
 import belt.operations.file.FileProblem;
 import belt.operations.relocation.PlannedNode;

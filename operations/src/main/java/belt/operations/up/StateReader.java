@@ -11,6 +11,7 @@ import belt.operations.api.Apis;
 import belt.operations.api.MachineNodes;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.HelloSource;
+import belt.operations.cluster.MachineLabels;
 import belt.operations.clusterfile.ClusterFile;
 import belt.operations.machine.MachineOperations;
 import belt.operations.state.Journal;
@@ -83,7 +84,9 @@ public final class StateReader {
             }
         }
         return others.stream()
-                .filter(machine -> ids.contains(machine.id()))
+                .filter(machine ->
+                        ids.contains(machine.id())
+                                || machine.labels().containsKey(MachineLabels.AUTOSCALED))
                 .map(Machine::name)
                 .collect(Collectors.toSet());
     }

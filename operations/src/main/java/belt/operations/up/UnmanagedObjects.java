@@ -1,7 +1,9 @@
 package belt.operations.up;
 
 import belt.core.NaturalOrder;
+import belt.core.group.GroupLabels;
 import belt.core.route.ProxyLabels;
+import belt.operations.clusterfile.AppliedNode;
 import belt.operations.clusterfile.ClusterFile;
 import belt.operations.plan.PlannedChange;
 import java.util.ArrayList;
@@ -41,6 +43,7 @@ public final class UnmanagedObjects {
                     ClusterFile.Service spec = specified.get(name);
                     if (spec == null
                             && !service.ours()
+                            && !name.equals(GroupLabels.SERVICE)
                             && !ProxyLabels.isProxy(service.live().labels())) {
                         kept.add(PlannedChange.keep("service", name, FOREIGN));
                     } else if (spec != null) {

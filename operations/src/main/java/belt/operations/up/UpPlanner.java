@@ -4,6 +4,7 @@ import belt.core.BeltException;
 import belt.core.yaml.YamlProblem;
 import belt.operations.cluster.Nodes;
 import belt.operations.cluster.StoppedMachines;
+import belt.operations.clusterfile.AppliedNode;
 import belt.operations.clusterfile.ClusterFile;
 import belt.provider.Machine;
 import belt.provider.MachineState;

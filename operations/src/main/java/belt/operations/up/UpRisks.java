@@ -6,6 +6,7 @@ import belt.client.NodeSummary;
 import belt.client.ServiceDocument;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.clusterfile.AppliedNode;
 import belt.operations.power.Managers;
 import belt.operations.power.Outage;
 import belt.operations.relocation.Forecast;

@@ -1,5 +1,6 @@
 package belt.operations.up;
 
+import belt.core.group.GroupLabels;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
@@ -10,6 +11,7 @@ import belt.operations.service.Convergence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Compares and applies until the cluster is as its file says, and waits for its services. It takes a second round if the managers
 /// had to be brought back first.
@@ -27,8 +29,9 @@ public record UpRounds(
         Comparison ask(boolean firstRound) throws InterruptedException;
     }
 
+    /// @param unlock frees the cluster's lock: the services may wait for machines that the controller of groups makes
     /// @return whether anything was changed
-    public boolean run(Agreement agreement) throws InterruptedException {
+    public boolean run(Agreement agreement, Runnable unlock) throws InterruptedException {
         Apis apis = Apis.of(clusterContext);
         boolean nothing = true;
         var joined = new ArrayList<String>();
@@ -41,9 +44,20 @@ public record UpRounds(
             joined.addAll(joined(agreed.steps()));
         }
         new FileRules(file, compose, clusterContext).finish(apis);
+        if (!file.rules().groups().isEmpty()) {
+            unlock.run();
+        }
         JoinCheck paths = JoinCheck.start(clusterContext, apis, joined);
         try (Progress progress = display.get()) {
-            new Convergence(clusterContext, apis).await(compose.allServices(), progress, nothing);
+            new Convergence(clusterContext, apis)
+                    .await(
+                            Stream.concat(
+                                            Stream.of(GroupLabels.SERVICE)
+                                                    .filter(_ -> file.rules().service()),
+                                            compose.allServices().stream())
+                                    .toList(),
+                            progress,
+                            nothing);
         }
         paths.report();
         return !nothing;

@@ -5,7 +5,6 @@ import belt.core.NameRanges;
 import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
-import belt.operations.cluster.MachineLabels;
 import belt.operations.cluster.Nodes;
 import belt.operations.clusterfile.ClusterFile;
 import belt.operations.firewall.KeptRules;
@@ -187,6 +186,11 @@ public final class UpRunner {
                 new KeptRules(clusterContext).apply(change);
                 new SiteRules(clusterContext).remember(managers);
             }
+            case UpStep.SetGroups(var rules, _) -> GroupsPart.store(rules, changes.manager());
+            case UpStep.RunController(var rules, var managers) ->
+                    new ControllerService(clusterContext, rules)
+                            .install(machines(managers), changes, progress);
+            case UpStep.EndController _ -> ControllerService.remove(changes.manager());
             case UpStep.ForgetCluster _ -> forget();
         }
     }
@@ -218,18 +222,13 @@ public final class UpRunner {
 
     private static MachineOperations.MachineRequest spec(
             ClusterFile.Machines group, List<String> names) {
-        var labels = new HashMap<String, String>();
-        if (!group.engine()) {
-            labels.put(MachineLabels.ENGINE, MachineLabels.NO_ENGINE);
-        }
-        group.system().ifPresent(system -> labels.put(MachineLabels.SYSTEM, system.text()));
         // the lists of addresses of own servers go by the place in the whole group
         return new MachineOperations.MachineRequest(
                 Nodes.isExternal(group.provider()) ? group.names() : names,
                 group.size(),
                 group.region(),
                 group.image(),
-                labels,
+                group.machineLabels(),
                 group.options());
     }
 

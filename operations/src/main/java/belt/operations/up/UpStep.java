@@ -2,14 +2,17 @@ package belt.operations.up;
 
 import belt.client.ServiceDocument;
 import belt.core.Words;
+import belt.core.group.GroupLabels;
 import belt.operations.cluster.PoolRequest;
 import belt.operations.clusterfile.ClusterFile;
+import belt.operations.clusterfile.GroupRules;
 import belt.operations.firewall.RuleChange;
 import belt.operations.plan.PlannedChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// One thing that `up` or `down` does.
 public sealed interface UpStep {
@@ -204,6 +207,52 @@ public sealed interface UpStep {
         @Override
         public PlannedChange planned() {
             return change.planned();
+        }
+    }
+
+    /// Stores the groups for their controller, and lets it try again what had failed.
+    ///
+    /// @param same whether they are stored already
+    record SetGroups(GroupRules rules, boolean same) implements UpStep {
+        @Override
+        public PlannedChange planned() {
+            String groups =
+                    rules.groups().stream()
+                            .map(group ->
+                                    group.pattern() + " from " + group.min() + " to " + group.max())
+                            .collect(Collectors.joining(", "));
+            return groups.isEmpty()
+                    ? PlannedChange.remove("groups", "", "no longer heal or scale")
+                    : PlannedChange.update(
+                            "groups",
+                            groups,
+                            same
+                                    ? "what failed is tried again"
+                                    : "budget "
+                                            + rules.budget()
+                                            + (rules.service()
+                                                    ? ""
+                                                    : "; belt cluster autoscale keeps them so"));
+        }
+    }
+
+    /// Runs the controller of groups as a service.
+    ///
+    /// @param managers those that lack its program
+    record RunController(GroupRules rules, List<String> managers) implements UpStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.update(
+                    "service",
+                    GroupLabels.SERVICE,
+                    "runs on a manager, with your credentials as a secret; buys and removes machines by itself");
+        }
+    }
+
+    record EndController() implements UpStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.remove("service", GroupLabels.SERVICE, "with its credentials");
         }
     }
 

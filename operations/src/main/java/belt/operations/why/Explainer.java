@@ -69,10 +69,15 @@ public final class Explainer {
                                 .map(this::node))
                 .or(() -> findInSlot(name).map(this::task))
                 .or(() -> findRouted(name).map(this::service))
+                .or(() -> groups().findGroup(name, nodes))
                 .or(() -> client.findService(name).map(this::service))
                 .or(() -> found(() -> client.requireTask(name)).map(this::task))
                 .or(() -> found(() -> client.requireNode(name)).map(this::node))
                 .orElseThrow(() -> unknown(name));
+    }
+
+    private GroupReasons groups() {
+        return GroupReasons.of(client, clock.instant());
     }
 
     /// @param name a service's
@@ -267,6 +272,9 @@ public final class Explainer {
             reasons.add("its restart policy allows no further attempt");
         }
         reasons.addAll(Reasons.ofPlacement(verdicts));
+        if (!verdicts.isEmpty() && !service.mode().startsWith("global")) {
+            reasons.addAll(groups().ofAll());
+        }
         Stream.concat(Reasons.findLastFailed(telling).stream(), ended.stream())
                 .max(Comparator.comparing(task -> task.state().since()))
                 .flatMap(this::findLastLogLine)
@@ -334,6 +342,7 @@ public final class Explainer {
             reasons.addFirst(
                     "the leader says: "
                             + (node.message().isEmpty() ? "not heard yet" : node.message()));
+            reasons.addAll(groups().ofNode(name));
             return new Explanation(
                     "node", name, node.state(), reasons, List.of(), "belt doctor " + name);
         }

@@ -5,7 +5,7 @@ import java.util.List;
 
 /// The answer of `belt why`.
 ///
-/// @param kind `service`, `task` or `node`
+/// @param kind `service`, `task`, `node` or `group`
 /// @param name of that object
 /// @param state in a few words
 /// @param reasons a sentence each; none if nothing is wrong

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.client.ServiceDocument;
 import belt.client.ServiceField;
 import belt.core.BeltException;
+import belt.operations.clusterfile.AppliedNode;
 import belt.operations.clusterfile.ClusterFile;
 import belt.operations.clusterfile.ClusterFileReader;
 import belt.operations.plan.PlannedChange;

@@ -15,6 +15,7 @@ public final class ClusterCommands implements Catalog {
                 "cluster ls",
                 "cluster config",
                 "cluster update",
+                "cluster autoscale",
                 "cluster backup",
                 "cluster restore",
                 "cluster rm");
@@ -28,6 +29,7 @@ public final class ClusterCommands implements Catalog {
             case "cluster ls" -> new ClusterLs();
             case "cluster config" -> new ClusterConfigCommand();
             case "cluster update" -> new ClusterUpdate();
+            case "cluster autoscale" -> new Autoscale();
             case "cluster backup" -> new BackupCommand();
             case "cluster restore" -> new RestoreCommand();
             case "cluster rm" -> new ClusterRm();

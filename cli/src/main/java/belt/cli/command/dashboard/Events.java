@@ -12,6 +12,7 @@ import belt.client.EventStream.Event;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Durations;
+import belt.core.group.GroupLabels;
 import belt.operations.api.Apis;
 import belt.operations.dashboard.EventFeed;
 import belt.operations.dashboard.EventText;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// `belt events`.
 final class Events implements Command {
     private static final List<String> TYPES =
-            List.of("node", "service", "task", "network", "secret", "config");
+            List.of("node", "service", "task", "network", "secret", "config", GroupLabels.EVENT);
 
     private static final List<String> ENGINE_TYPES =
             List.of("container", "image", "volume", "plugin", "daemon", "builder");

@@ -30,6 +30,7 @@ final class Why implements Command {
                 .example(
                         "belt why node3",
                         "why it is down, and which waiting tasks do not fit on it")
+                .example("belt why pool", "a group with min and max, and what its controller does")
                 .example(
                         "belt why shop.example.com",
                         "the service of a route, and why its certificate is missing")

@@ -31,6 +31,7 @@ import belt.operations.up.CpuCheck;
 import belt.operations.up.CurrentState;
 import belt.operations.up.Feasibility;
 import belt.operations.up.FileSites;
+import belt.operations.up.GroupsPart;
 import belt.operations.up.ReplacedNodes;
 import belt.operations.up.UnmanagedObjects;
 import belt.operations.up.UpRisks;
@@ -40,6 +41,7 @@ import belt.operations.up.UpStep;
 import belt.provider.ProviderType;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// `belt up`.
@@ -86,11 +88,22 @@ final class Up implements Command {
         }
         boolean fresh = !call.workspace().clusters().contains(file.name());
         if (fresh) {
-            Feasibility.check(file, CurrentState.NOTHING); // before anything is made
+            Feasibility.check(file.largest(), CurrentState.NOTHING); // before anything is made
         }
         Execution execution =
                 call.planning()
-                        ? planned(call, file, compose, compared(call, file, compose, fresh), needs)
+                        ? planned(
+                                call,
+                                fresh
+                                        ? file.sized(Set.of())
+                                        : GroupsPart.sized(
+                                                file,
+                                                ClusterContext.of(
+                                                        call.invocation(), existing(call, file)),
+                                                false),
+                                compose,
+                                fresh,
+                                needs)
                         : Execution.of(call, List.of()); // a run compares once it has the lock
         return execution.exit(() -> {
             for (ProviderType provider : needs) {
@@ -100,8 +113,10 @@ final class Up implements Command {
                     ClusterContext.of(
                             call.invocation(), fresh ? begin(call, file) : existing(call, file));
             try (var _ = call.interrupts().during(call.again());
-                    var _ = MachineOperations.lock(clusterContext, FileArgument.holder(call))) {
-                return run(call, file, compose, clusterContext, needs, fresh);
+                    var lock = MachineOperations.lock(clusterContext, FileArgument.holder(call))) {
+                ClusterFile sized =
+                        fresh ? file.sized(Set.of()) : GroupsPart.sized(file, clusterContext, true);
+                return run(call, sized, compose, clusterContext, needs, fresh, lock::close);
             }
         });
     }
@@ -135,7 +150,8 @@ final class Up implements Command {
             ComposePart compose,
             ClusterContext clusterContext,
             List<ProviderType> needs,
-            boolean fresh)
+            boolean fresh,
+            Runnable unlock)
             throws InterruptedException {
         Apis apis = Apis.of(clusterContext);
         boolean changed =
@@ -146,16 +162,18 @@ final class Up implements Command {
                                 new OperationRecorder(
                                         clusterContext, call.again(), call.interrupts()::cancelled),
                                 () -> call.progress("up"))
-                        .run(first ->
-                                agreed(
-                                        call,
-                                        file,
-                                        compose,
-                                        clusterContext,
-                                        apis,
-                                        needs,
-                                        fresh && first,
-                                        first));
+                        .run(
+                                first ->
+                                        agreed(
+                                                call,
+                                                file,
+                                                compose,
+                                                clusterContext,
+                                                apis,
+                                                needs,
+                                                fresh && first,
+                                                first),
+                                unlock);
         if (!changed && !call.out().structured()) {
             call.out().line("nothing to do");
         }
@@ -243,6 +261,18 @@ final class Up implements Command {
             call.prompt()
                     .confirm("Make machines for " + cluster + "? (" + cost.line() + ")", Risk.COST);
         }
+        for (UpStep step : steps) {
+            if (step instanceof UpStep.SetGroups(var rules, var same) && rules.service() && !same) {
+                call.prompt()
+                        .confirm(
+                                "Let "
+                                        + cluster
+                                        + " buy machines by itself? (budget: "
+                                        + rules.budget()
+                                        + ")",
+                                Risk.COST);
+            }
+        }
         List<String> lost =
                 steps.stream()
                         .filter(UpStep.RemoveMachines.class::isInstance)
@@ -297,8 +327,10 @@ final class Up implements Command {
             Call call,
             ClusterFile file,
             ComposePart compose,
-            Comparison plan,
-            List<ProviderType> needs) {
+            boolean fresh,
+            List<ProviderType> needs)
+            throws InterruptedException {
+        Comparison plan = compared(call, file, compose, fresh);
         if (plan.isEmpty() && plan.waiting().isEmpty()) {
             call.out().remark("nothing to do");
         }

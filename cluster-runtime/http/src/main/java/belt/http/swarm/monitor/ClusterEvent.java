@@ -1,7 +1,9 @@
 package belt.http.swarm.monitor;
 
+import belt.core.group.GroupLabels;
 import belt.http.dto.NodeJson;
 import belt.http.dto.Words;
+import belt.model.Cluster;
 import belt.model.Network;
 import belt.model.Node;
 import belt.model.NodeId;
@@ -31,6 +33,7 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
     /// The kinds of changes that events are made of.
     static Class<?>[] kinds(boolean withTasks) {
         Class<?>[] all = {
+            Change.OfCluster.class,
             Change.OfNode.class,
             Change.OfService.class,
             Change.OfFile.class,
@@ -49,9 +52,25 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
             case Change.OfFile(var before, var after) -> file(before, after);
             case Change.OfNetwork(var before, var after) -> network(before, after);
             case Change.OfTask(var before, var after) -> task(before, after, view);
-            case Change.OfCluster _, Change.OfAttached _, Change.OfClaim _, Change.OfEverything _ ->
-                    Optional.empty();
+            case Change.OfCluster(var before, var after) -> decision(before, after);
+            case Change.OfAttached _, Change.OfClaim _, Change.OfEverything _ -> Optional.empty();
         };
+    }
+
+    /// What the controller of groups has decided.
+    private static Optional<ClusterEvent> decision(@Nullable Cluster before, Cluster after) {
+        String label = after.spec().labels().getOrDefault(GroupLabels.DECISION, "");
+        String[] parts = label.split("\t", 3);
+        return parts.length < 3
+                        || before == null
+                        || label.equals(before.spec().labels().get(GroupLabels.DECISION))
+                ? Optional.empty()
+                : Optional.of(
+                        new ClusterEvent(
+                                GroupLabels.EVENT,
+                                "decide",
+                                parts[1],
+                                Map.of("name", parts[1], "decision", parts[2])));
     }
 
     /// A task that began to run or ended; what the leader alone sees on the way there is left out.

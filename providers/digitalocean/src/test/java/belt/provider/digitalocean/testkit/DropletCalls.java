@@ -29,6 +29,9 @@ final class DropletCalls {
             throw ApiFailure.unprocessable("User data size must be less than 64 KiB");
         }
         FakeDroplet.Request spec = spec(call);
+        if (account.soldOut) {
+            throw ApiFailure.unprocessable("Size is not available in this region.");
+        }
         for (String key : call.texts("ssh_keys")) {
             if (account.key(key).isEmpty()) {
                 throw ApiFailure.unprocessable(

@@ -21,6 +21,7 @@ final class FakeAccount {
     final Map<Long, FakeKey> keys = new TreeMap<>();
     final Map<String, Map<String, Object>> firewalls = new LinkedHashMap<>();
     final Map<String, String> tags = new TreeMap<>();
+    boolean soldOut;
     int dropletLimit = 10_000;
 
     /// Public addresses that real machines can have.

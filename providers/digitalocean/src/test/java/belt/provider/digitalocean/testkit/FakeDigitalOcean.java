@@ -159,6 +159,11 @@ public final class FakeDigitalOcean implements AutoCloseable {
         account.dropletLimit = limit;
     }
 
+    /// Whether no droplet can be made for lack of capacity.
+    public synchronized void soldOut(boolean out) {
+        account.soldOut = out;
+    }
+
     /// The account's limit of calls per hour.
     public synchronized void callsPerHour(int calls) {
         windows.perHour(calls);

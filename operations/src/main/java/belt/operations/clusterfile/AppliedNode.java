@@ -1,6 +1,7 @@
-package belt.operations.up;
+package belt.operations.clusterfile;
 
 import belt.client.JsonObject;
+import belt.core.group.GroupLabels;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -14,16 +15,16 @@ import java.util.Set;
 ///
 /// @param manager whether a file made it a manager
 /// @param labels names of the labels that a file set
-record AppliedNode(boolean manager, Set<String> labels) {
+public record AppliedNode(boolean manager, Set<String> labels) {
     /// The node label that holds it.
-    static final String LABEL = "belt.yaml.applied";
+    public static final String LABEL = "belt.yaml.applied";
 
-    AppliedNode {
+    public AppliedNode {
         labels = Set.copyOf(labels);
     }
 
     /// @param all a node's labels
-    static AppliedNode of(Map<String, String> all) {
+    public static AppliedNode of(Map<String, String> all) {
         try {
             String text = all.getOrDefault(LABEL, "{}");
             JsonObject json = JsonObject.parse(text.getBytes(StandardCharsets.UTF_8));
@@ -34,7 +35,7 @@ record AppliedNode(boolean manager, Set<String> labels) {
         }
     }
 
-    AppliedNode withRole(boolean asManager) {
+    public AppliedNode withRole(boolean asManager) {
         return new AppliedNode(asManager, labels);
     }
 
@@ -42,7 +43,8 @@ record AppliedNode(boolean manager, Set<String> labels) {
     ///
     /// @param live the node's labels
     /// @param specified the file's
-    static Map<String, String> merge(Map<String, String> live, Map<String, String> specified) {
+    public static Map<String, String> merge(
+            Map<String, String> live, Map<String, String> specified) {
         AppliedNode last = of(live);
         var merged = new LinkedHashMap<>(live);
         var gone = new HashSet<>(last.labels());
@@ -53,7 +55,7 @@ record AppliedNode(boolean manager, Set<String> labels) {
     }
 
     /// The labels with this record among them; without it if it is empty.
-    Map<String, String> writtenTo(Map<String, String> all) {
+    public Map<String, String> writtenTo(Map<String, String> all) {
         var written = new LinkedHashMap<>(all);
         if (!manager && labels.isEmpty()) {
             written.remove(LABEL);
@@ -71,9 +73,10 @@ record AppliedNode(boolean manager, Set<String> labels) {
     }
 
     /// The labels that are meant for people.
-    static Map<String, String> visible(Map<String, String> all) {
+    public static Map<String, String> visible(Map<String, String> all) {
         var visible = new LinkedHashMap<>(all);
         visible.remove(LABEL);
+        visible.remove(GroupLabels.PROGRAM);
         return visible;
     }
 }

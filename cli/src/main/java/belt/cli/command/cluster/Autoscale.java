@@ -1,0 +1,70 @@
+package belt.cli.command.cluster;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Execution;
+import belt.cli.command.Spec;
+import belt.core.BeltException;
+import belt.operations.Progress;
+import belt.operations.autoscale.GroupController;
+import belt.operations.autoscale.GroupStep;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.Providers;
+import belt.operations.clusterfile.Group;
+import belt.operations.clusterfile.GroupRules;
+import belt.operations.machine.HostRequirements;
+import belt.operations.state.StateProblem;
+import belt.provider.ProviderType;
+
+/// `belt cluster autoscale`.
+final class Autoscale implements Command {
+    @Override
+    public Spec spec() {
+        return Spec.of(
+                        Spec.Group.CLUSTERS,
+                        "cluster autoscale",
+                        "Keep groups of workers whole and between their min and max")
+                .example("belt cluster autoscale", "until Ctrl-C; it prints each decision")
+                .example("belt cluster autoscale --plan", "what it would do now")
+                .note(
+                        "It replaces dead workers, adds machines while tasks wait for room, and removes those that are not needed, for the groups that belt up has applied: docs/reference/autoscale.md.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        ClusterContext context = ClusterContext.of(call.invocation(), call.cluster());
+        GroupRules rules =
+                GroupRules.in(call.apis().manager().client().cluster().textMap("Spec", "Labels"));
+        if (rules.groups().isEmpty()) {
+            throw new BeltException.NotFound(
+                            StateProblem.NO_MATCH,
+                            "cluster " + context.cluster().name() + " has no group with min or max")
+                    .withDetail(
+                            "write one in belt.yaml, as in {name: \"pool[1:20]\", min: 2, max: 10}")
+                    .withRemedy("belt up");
+        }
+        var controller = new GroupController(context, Progress.NONE);
+        return Execution.planned(
+                        call,
+                        () -> controller.plan().steps().stream().map(GroupStep::planned).toList())
+                .run(() -> {
+                    for (Group group : rules.groups()) {
+                        ProviderType provider =
+                                Providers.require(
+                                        group.machines().provider(), call.io().environment());
+                        HostRequirements.of(provider).requireNoBlocker(call.invocation(), provider);
+                        call.out()
+                                .say(
+                                        "keeping "
+                                                + group.min()
+                                                + " to "
+                                                + group.max()
+                                                + " machines in "
+                                                + group.pattern());
+                    }
+                    try (var _ = call.interrupts().during(call.again())) {
+                        controller.run();
+                    }
+                });
+    }
+}

@@ -1,0 +1,89 @@
+package belt.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.cluster.cloud.CloudBed;
+import belt.provider.digitalocean.testkit.FakeDigitalOcean;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The controller of groups as a service on a manager at the fake DigitalOcean, behind its firewall, without the operator's folder.
+@Tag("full")
+class ControllerServiceIT extends SharedCluster {
+    private static final String FILE =
+            """
+            cluster: sky
+            provider: digitalocean
+            machines:
+              - {name: manager1, role: manager}
+              - {name: "pool[1:3]", min: 0, max: 2, engine: false, labels: {tier: web}}
+            autoscale: {controller: service, budget: 20/month, idle: 20s}
+            """;
+
+    /// The fake's API is reached from the operator's computer alone, so the manager gets a tunnel there.
+    private static final String TUNNEL =
+            """
+            place=${DIGITALOCEAN_API_URL#*//}; place=${place%%/*}
+            belt ssh manager1 -- "nft 'table ip vendor { chain api { type nat hook output priority -150; ip daddr ${place%:*} tcp dport ${place#*:} redirect; }; }'"
+            ssh -F none -i .belt/sky/id_ed25519 -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -N -R "${place#*:}:$place" "root@$(belt ip manager1)" >tunnel.log 2>&1 &
+            echo $! >pid
+            """;
+
+    @SuppressWarnings("NullAway.Init") // set by make
+    private CloudBed bed;
+
+    private final Terminal sh = new Terminal();
+
+    @Override
+    void make() throws IOException, InterruptedException {
+        bed = CloudBed.start(Operator.CLONE, operator.folder().resolve("disks"));
+        operator = operator.with(bed.environment());
+        sh.open(operator);
+        operator.file("belt.yaml", FILE.replace("controller: service, ", ""));
+        sh.ok("belt up -y --accept-risk cost; belt use sky");
+        sh.ok(TUNNEL);
+    }
+
+    @Override
+    void remove() throws Exception {
+        sh.run("kill $(<pid); belt down -y --accept-risk data-loss");
+        bed.close();
+    }
+
+    @Override
+    String portrait() {
+        return sh.run("belt logs belt-autoscale; belt why pool; cat tunnel.log").out()
+                + operator.portrait(List.of("manager1"));
+    }
+
+    @Test
+    @UsesItUp
+    void buysAndRemovesMachinesThatTheOperatorThenKnows() throws Exception {
+        operator.file("belt.yaml", FILE);
+        assertThat(sh.fails(10, "belt up -y")).contains("cost");
+        sh.ok("belt up -y --accept-risk cost");
+        assertThat(sh.ok("belt up -y 2>&1"))
+                .contains("nothing to do")
+                .doesNotContain("belt-autoscale", "keeps");
+        assertThat(sh.ok("belt service inspect belt-autoscale; belt logs belt-autoscale"))
+                .doesNotContain(FakeDigitalOcean.TOKEN);
+
+        operator.file(
+                "belt.yaml",
+                FILE
+                        + "services: {web: {runtime: exec, command: [sleep, '9999'], constraints: [node.labels.tier==web]}}");
+        sh.ok("belt up -y");
+        assertThat(bed.ocean().paid()).containsExactly("manager1", "pool1");
+        sh.await("belt ls -o name | xargs", "manager1 pool1");
+        assertThat(sh.ok("belt ssh pool1 -- hostname")).isEqualTo("pool1");
+
+        sh.ok("belt service update -d --force belt-autoscale; belt service rm web");
+        Operator.becomes("the droplets", bed.ocean()::paid, List.of("manager1"));
+        sh.await("belt ls -o name | xargs", "manager1");
+
+        operator.file("belt.yaml", FILE.replace("controller: service, ", ""));
+        assertThat(sh.ok("belt up -y >&2; belt service ls -q; belt secret ls -q")).isEmpty();
+    }
+}

@@ -1,0 +1,337 @@
+package belt.operations.autoscale;
+
+import belt.client.JsonObject;
+import belt.client.NodeSummary;
+import belt.client.ServiceSummary;
+import belt.core.BeltException;
+import belt.core.Outcome;
+import belt.operations.Progress;
+import belt.operations.api.ApiChanges;
+import belt.operations.api.Apis;
+import belt.operations.api.MachineNodes;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.HelloSource;
+import belt.operations.cluster.MachineLabels;
+import belt.operations.cluster.NodeLabels;
+import belt.operations.cluster.Providers;
+import belt.operations.clusterfile.AppliedNode;
+import belt.operations.clusterfile.ClusterFile;
+import belt.operations.clusterfile.Group;
+import belt.operations.creation.Creation;
+import belt.operations.join.Finishes;
+import belt.operations.join.JoinFinish;
+import belt.operations.join.JoinRole;
+import belt.operations.join.JoinUserData;
+import belt.operations.join.NodeChanges;
+import belt.operations.machine.CreationOperations;
+import belt.operations.machine.MachineOperations;
+import belt.operations.machine.MachineOrder;
+import belt.operations.machine.OperatorAddress;
+import belt.operations.machine.OutcomeSummary;
+import belt.operations.node.NodeBundles;
+import belt.operations.node.NodeProvisioning;
+import belt.operations.power.Evacuation;
+import belt.operations.relocation.Room;
+import belt.operations.ssh.ClusterSsh;
+import belt.provider.Account;
+import belt.provider.Capability;
+import belt.provider.CreatePlan;
+import belt.provider.CreateRequest;
+import belt.provider.Machine;
+import belt.provider.MachineProvider;
+import belt.provider.ProviderProblem;
+import belt.provider.ProviderType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Carries the controller's steps out, with the code and the journal of `belt create --join` and `belt rm`. Each can be cut short anywhere:
+/// a creation stays open in the journal, a removal is marked on its nodes. The caller holds the cluster's lock.
+final class GroupChanges {
+    private static final String COMMAND = "autoscale";
+    private static final String DEAD = "dead";
+    private static final String IDLE = "idle";
+
+    private final ClusterContext context;
+    private final Progress progress;
+    private final Apis apis;
+    private boolean paid;
+
+    GroupChanges(ClusterContext context, Progress progress) {
+        this.context = context;
+        this.progress = progress;
+        this.apis = Apis.of(context);
+    }
+
+    /// Whether machines were made and then removed, as they did not join.
+    boolean paidInVain() {
+        return paid;
+    }
+
+    static CreateRequest request(ClusterContext context, Group group, List<String> names) {
+        ClusterFile.Machines machines = group.machines();
+        var labels = new HashMap<>(machines.machineLabels());
+        labels.put(MachineLabels.AUTOSCALED, "true");
+        return new MachineOperations(context, Progress.NONE)
+                .request(
+                        machines.provider(),
+                        new MachineOperations.MachineRequest(
+                                names,
+                                machines.size(),
+                                machines.region(),
+                                machines.image(),
+                                labels,
+                                machines.options()));
+    }
+
+    void run(GroupStep step) throws InterruptedException {
+        switch (step.kind()) {
+            case LABEL -> label(step.group(), step.names());
+            case ADD -> add(step.group(), step.names());
+            case REMOVE_DEAD -> remove(mark(step.names(), DEAD));
+            case REMOVE_IDLE -> remove(mark(step.names(), IDLE));
+            case FINISH_REMOVAL -> remove(step.names());
+        }
+    }
+
+    private List<NodeSummary> nodes(List<String> names) throws InterruptedException {
+        Map<String, NodeSummary> all = MachineNodes.of(new NodeChanges(context, apis).list());
+        return names.stream().flatMap(name -> Stream.ofNullable(all.get(name))).toList();
+    }
+
+    private void change(List<NodeSummary> nodes, UnaryOperator<JsonObject> change)
+            throws InterruptedException {
+        ApiChanges manager = apis.changes(apis.manager().client());
+        nodes.forEach(node -> manager.changeNode(node.id(), change));
+    }
+
+    private void label(Group group, List<String> names) throws InterruptedException {
+        change(
+                nodes(names),
+                spec ->
+                        spec.put(
+                                AppliedNode.merge(
+                                        spec.textMap("Labels"), group.machines().labels()),
+                                "Labels"));
+    }
+
+    private void add(Group group, List<String> wanted) throws InterruptedException {
+        ClusterFile.Machines machines = group.machines();
+        ProviderType type = Providers.require(machines.provider(), context.environment());
+        if (type.can(Capability.TAGS)) {
+            context.keepReach(type.name(), machines.options());
+        }
+        try (MachineProvider provider = context.open(type.name(), machines.options(), progress)) {
+            CreateRequest request = request(context, group, withinQuota(wanted, provider));
+            request =
+                    request.withSpec(
+                            request.spec()
+                                    .withUserData(context.userData(type, machines.options())));
+            request =
+                    request.withSpec(
+                            new JoinUserData(context, progress)
+                                    .of(request, type, machines.options(), JoinRole.WORKER));
+            var join = new JoinFinish(context, progress, JoinRole.WORKER);
+            MachineOrder order =
+                    new OperatorAddress(context)
+                            .guarded(
+                                    type,
+                                    new MachineOrder(
+                                            type.name(),
+                                            request,
+                                            machines.options(),
+                                            COMMAND,
+                                            join.details()),
+                                    true);
+            CreationOperations creations = creations();
+            CreatePlan plan = creations.plan(order, provider);
+            NodeBundles.of(context.environment()).requireFit(plan);
+            undoingFailures(
+                    group, () -> finish(creations.make(order, provider, plan, List.of()), join));
+        }
+        label(group, wanted);
+        loadHello(wanted);
+    }
+
+    private static List<String> withinQuota(List<String> wanted, MachineProvider provider)
+            throws InterruptedException {
+        Account account = provider.check();
+        if (account.machineLimit() <= 0 || account.machines() < 0) {
+            return wanted;
+        }
+        if (account.machines() >= account.machineLimit()) {
+            throw new BeltException.Refused(
+                    ProviderProblem.QUOTA,
+                    "the account at "
+                            + provider.type().name()
+                            + " may have "
+                            + account.machineLimit()
+                            + " machines, and has them");
+        }
+        return wanted.subList(
+                0, Math.min(wanted.size(), account.machineLimit() - account.machines()));
+    }
+
+    private CreationOperations creations() {
+        return new CreationOperations(
+                context, progress, new Finishes(context, progress)::firstBoot);
+    }
+
+    private List<Creation> open(Group group) {
+        return creations().open().stream()
+                .filter(each -> COMMAND.equals(each.beginning().get("command")))
+                .filter(each ->
+                        group.machines().names().contains(each.request().names().getFirst()))
+                .toList();
+    }
+
+    /// Whether a controller has ended in the middle of a creation.
+    boolean hasOpenCreations(Group group) {
+        return !open(group).isEmpty();
+    }
+
+    void resume(Group group) throws InterruptedException {
+        for (Creation creation : open(group)) {
+            undoingFailures(
+                    group,
+                    () ->
+                            finish(
+                                    creations().resume(creation),
+                                    new JoinFinish(context, progress, JoinRole.WORKER)));
+            loadHello(creation.request().names());
+        }
+    }
+
+    private void finish(CreationOperations.Made made, JoinFinish join) throws InterruptedException {
+        List<Machine> machines = OutcomeSummary.values(made.outcomes());
+        new ClusterSsh(context).pin(machines);
+        List<Outcome<Machine>> joined = join.run(machines, made.log());
+        OutcomeSummary.require(made.outcomes(), "were not made");
+        OutcomeSummary.require(joined, "did not join");
+        made.endIfAllAre(join.goal());
+    }
+
+    interface Work {
+        void run() throws InterruptedException;
+    }
+
+    /// Nobody will come to look at a machine that has not joined, so it is not left to cost money.
+    private void undoingFailures(Group group, Work work) throws InterruptedException {
+        try {
+            work.run();
+        } catch (BeltException e) {
+            for (Creation creation : open(group)) {
+                Set<String> joined =
+                        nodes(creation.request().names()).stream()
+                                .map(NodeSummary::hostname)
+                                .collect(Collectors.toSet());
+                new JoinFinish(context, progress, JoinRole.WORKER).revoke(creation.tokens());
+                paid |= !creations().rollback(creation, joined).isEmpty();
+            }
+            throw e;
+        }
+    }
+
+    /// The image `hello` is in no registry. A manager has neither the image nor a way to log in.
+    private void loadHello(List<String> names) throws InterruptedException {
+        if (apis.findOwnNode().isEmpty()
+                && apis.manager().client().services().stream()
+                        .map(ServiceSummary::image)
+                        .anyMatch(HelloSource::makes)) {
+            OutcomeSummary.require(
+                    new NodeProvisioning(context, progress)
+                            .withHello(true)
+                            .provision(machines(names)),
+                    "did not get the image hello");
+        }
+    }
+
+    private List<Machine> machines(List<String> names) {
+        Set<String> wanted = Set.copyOf(names);
+        return context.cluster().inventory().machines().stream()
+                .filter(machine -> wanted.contains(machine.name()))
+                .toList();
+    }
+
+    private List<String> mark(List<String> names, String why) throws InterruptedException {
+        change(nodes(names), spec -> spec.put(why, "Labels", NodeLabels.RETIRING));
+        return names;
+    }
+
+    /// The machine goes before the node's record, whose mark tells the next controller what is left to do.
+    private void remove(List<String> names) throws InterruptedException {
+        List<NodeSummary> marked = nodes(names);
+        var going = new ArrayList<>(names);
+        try {
+            List<NodeSummary> staying = empty(marked);
+            keep(staying);
+            staying.forEach(node -> going.remove(node.hostname()));
+        } catch (BeltException e) {
+            keep(marked);
+            throw e;
+        }
+        List<Outcome<Machine>> removed =
+                new MachineOperations(context, progress).delete(machines(going));
+        removed.stream()
+                .filter(Outcome.Failed.class::isInstance)
+                .forEach(each -> going.remove(each.node()));
+        for (NodeSummary node : nodes(going)) {
+            new NodeChanges(context, apis).remove(node);
+        }
+        OutcomeSummary.require(removed, "were not removed");
+    }
+
+    /// Moves the tasks away: those of one node at a time.
+    ///
+    /// @return those that must stay after all: they have come back, or got data since the decision
+    private List<NodeSummary> empty(List<NodeSummary> nodes) throws InterruptedException {
+        Map<Boolean, List<NodeSummary>> byReturn =
+                nodes.stream()
+                        .collect(
+                                Collectors.partitioningBy(node ->
+                                        node.ready()
+                                                && node.spec()
+                                                        .text("Labels", NodeLabels.RETIRING)
+                                                        .equals(DEAD)));
+        List<NodeSummary> going = byReturn.getOrDefault(false, List.of());
+        change(
+                going.stream()
+                        .filter(node -> node.ready() && node.availability().equals("active"))
+                        .toList(),
+                spec -> spec.put("pause", "Availability"));
+        var room = new Room(apis.manager().client(), nodes);
+        room.read(going);
+        var staying = new ArrayList<>(byReturn.getOrDefault(true, List.of()));
+        for (NodeSummary node : going) {
+            if (node.role().equals("manager") || room.findData(node).isPresent()) {
+                staying.add(node);
+            } else if (node.ready() && !room.isEmpty(node)) {
+                new Evacuation(context, apis).drain(List.of(node));
+            }
+        }
+        // what global services run there gets its time to end
+        new Evacuation(context, apis)
+                .drain(
+                        going.stream()
+                                .filter(node ->
+                                        node.ready()
+                                                && !staying.contains(node)
+                                                && room.isEmpty(node))
+                                .toList());
+        return staying;
+    }
+
+    private void keep(List<NodeSummary> nodes) throws InterruptedException {
+        change(
+                nodes,
+                spec ->
+                        spec.remove("Labels", NodeLabels.RETIRING)
+                                .remove("Labels", NodeLabels.EVACUATED)
+                                .put("active", "Availability"));
+    }
+}

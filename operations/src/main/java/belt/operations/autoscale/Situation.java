@@ -1,0 +1,39 @@
+package belt.operations.autoscale;
+
+import belt.operations.clusterfile.Group;
+import belt.operations.clusterfile.GroupRules;
+import belt.operations.machine.Cost;
+import belt.operations.relocation.Room;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// What the controller decides on.
+///
+/// @param nodes how many the cluster has
+/// @param down names of those that are down without a reason that belt knows
+/// @param settled false while the leader has not heard of some node yet
+/// @param replaced how many dead machines were removed in the last hour
+record Situation(
+        GroupRules rules,
+        List<OfGroup> groups,
+        int nodes,
+        List<String> down,
+        boolean settled,
+        int replaced) {
+    /// @param need what waiting tasks would use
+    /// @param price of one machine
+    record OfGroup(Group group, List<Member> members, Room.Need need, Cost price) {
+        List<Member> that(Predicate<Member> which) {
+            return members.stream().filter(which).toList();
+        }
+    }
+
+    /// Whether so many nodes are down that the fault is more likely the network's.
+    boolean halts() {
+        return halts(down.size(), nodes);
+    }
+
+    static boolean halts(int down, int nodes) {
+        return down > 1 && down * 4 >= nodes;
+    }
+}

@@ -1,0 +1,82 @@
+package belt.operations.up;
+
+import belt.core.group.GroupLabels;
+import belt.operations.api.ApiChanges;
+import belt.operations.api.Apis;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.clusterfile.ClusterFile;
+import belt.operations.clusterfile.GroupRules;
+import belt.operations.group.GroupStatus;
+import belt.operations.machine.MachineOperations;
+import belt.provider.Machine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// The part of `belt up` for groups that heal and scale.
+public final class GroupsPart {
+    private GroupsPart() {}
+
+    /// The file with the machines that its groups have now, or must have.
+    ///
+    /// @param save whether the inventory may be brought up to date: only with the lock
+    public static ClusterFile sized(ClusterFile file, ClusterContext context, boolean save) {
+        return file.rules().groups().isEmpty()
+                ? file
+                : file.sized(
+                        MachineOperations.refreshed(context, save).stream()
+                                .map(Machine::name)
+                                .collect(Collectors.toSet()));
+    }
+
+    static List<UpStep> steps(ClusterFile file, CurrentState now, ClusterContext context)
+            throws InterruptedException {
+        GroupRules rules = file.rules();
+        var steps =
+                new ArrayList<>(
+                        stored(
+                                rules,
+                                now.nodes().isEmpty()
+                                        ? Map.of()
+                                        : Apis.of(context)
+                                                .manager()
+                                                .client()
+                                                .cluster()
+                                                .textMap("Spec", "Labels")));
+        if (rules.service()) {
+            var service = new ControllerService(context, rules);
+            List<String> lacking = service.lacking(file, now);
+            if (!lacking.isEmpty() || !service.isCurrent(now)) {
+                steps.add(new UpStep.RunController(rules, lacking));
+            }
+        } else if (now.services().containsKey(GroupLabels.SERVICE)) {
+            steps.addFirst(new UpStep.EndController());
+        }
+        return steps;
+    }
+
+    /// @param labels the cluster's
+    private static List<UpStep> stored(GroupRules rules, Map<String, String> labels) {
+        boolean same = rules.text().equals(labels.getOrDefault(GroupLabels.RULES, ""));
+        GroupStatus status = GroupStatus.in(labels);
+        return same && (rules.groups().isEmpty() || status.equals(status.forgiven()))
+                ? List.of()
+                : List.of(new UpStep.SetGroups(rules, same));
+    }
+
+    static void store(GroupRules rules, ApiChanges manager) {
+        manager.changeCluster(spec -> {
+            if (rules.groups().isEmpty()) {
+                return spec.remove("Labels", GroupLabels.RULES)
+                        .remove("Labels", GroupLabels.STATUS)
+                        .remove("Labels", GroupLabels.DECISION);
+            }
+            return spec.put(rules.text(), "Labels", GroupLabels.RULES)
+                    .put(
+                            GroupStatus.in(spec.textMap("Labels")).forgiven().text(),
+                            "Labels",
+                            GroupLabels.STATUS);
+        });
+    }
+}
