@@ -79,10 +79,11 @@ public final class LocalMachines implements AutoCloseable {
 
     private void pin(Machine machine) {
         knownHosts.replace(
-                target(machine),
-                machine.hostKeys().stream()
-                        .map(line -> SshPublicKey.parse(line).orElseThrow())
-                        .toList());
+                Map.of(
+                        target(machine),
+                        machine.hostKeys().stream()
+                                .map(line -> SshPublicKey.parse(line).orElseThrow())
+                                .toList()));
     }
 
     public List<Machine> machines() {

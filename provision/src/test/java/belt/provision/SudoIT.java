@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,7 +82,7 @@ class SudoIT {
     }
 
     private static void pin(KnownHosts known, SshTarget root, SshTarget admin) {
-        known.replace(admin, known.keysOf(root));
+        known.replace(Map.of(admin, known.keysOf(root)));
     }
 
     private static void asksForNoPassword(SshClient client, SshTarget admin) {

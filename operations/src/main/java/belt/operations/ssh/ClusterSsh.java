@@ -125,7 +125,7 @@ public final class ClusterSsh {
     /// Pins the keys that the provider knows; they replace whatever was at these addresses before.
     public void pin(Collection<Machine> machines) {
         invocation.access().require("pin host keys");
-        KnownHosts known = knownHosts();
+        var given = new LinkedHashMap<SshTarget, List<SshPublicKey>>();
         for (Machine machine : machines) {
             List<SshPublicKey> keys =
                     machine.hostKeys().stream()
@@ -133,9 +133,10 @@ public final class ClusterSsh {
                             .flatMap(Optional::stream)
                             .toList();
             if (!keys.isEmpty() && !machine.addresses().isEmpty()) {
-                known.replace(target(machine), keys);
+                given.put(target(machine), keys);
             }
         }
+        knownHosts().replace(given);
     }
 
     /// Moves the pinned keys to the present addresses of machines: a cloud assigns another one with the next start.
@@ -172,11 +173,13 @@ public final class ClusterSsh {
     /// Forgets the keys and certificates of machines that are gone.
     public void forget(Collection<Machine> machines) {
         invocation.access().require("forget host keys");
-        KnownHosts known = knownHosts();
         machines.forEach(machine -> cluster.forgetServerCertificate(machine.name()));
-        machines.stream()
-                .filter(machine -> !machine.addresses().isEmpty())
-                .forEach(machine -> known.forget(target(machine)));
+        knownHosts()
+                .forget(
+                        machines.stream()
+                                .filter(machine -> !machine.addresses().isEmpty())
+                                .map(ClusterSsh::target)
+                                .toList());
     }
 
     /// @throws BeltException.Unreachable if the machine has no address

@@ -8,6 +8,7 @@ import belt.provision.ssh.connect.SshTarget;
 import belt.provision.ssh.key.SshPublicKey;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,7 @@ class OwnHostKeyIT {
             assertThat(pinned).hasSize(1).doesNotContain(given);
 
             // as a resumed creation does: it only knows the key that it provided
-            client.knownHosts().replace(target, List.of(given));
+            client.knownHosts().replace(Map.of(target, List.of(given)));
 
             assertThat(client.knownHosts().keysOf(target)).isEqualTo(pinned);
             try (SshSession session = client.connect(target)) {

@@ -22,15 +22,15 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A cluster's `known_hosts`: the pinned host keys. The file has OpenSSH's form, so that `ssh -o UserKnownHostsFile=…`
 /// works with it. First contact appends a line, by one write; every other change is written beside the file and
@@ -45,6 +45,9 @@ public final class KnownHosts {
 
     private final Path file;
     private final ReentrantLock lock = new ReentrantLock();
+
+    /// The file as some thread has last read it.
+    private volatile KnownLines last = KnownLines.NONE;
 
     /// @param file need not exist yet; its folder must
     public KnownHosts(Path file) {
@@ -66,7 +69,7 @@ public final class KnownHosts {
     ///
     /// @throws BeltException.InvalidInput if it has only damaged keys: it must not pass for a new host
     public List<SshPublicKey> keysOf(SshTarget target) {
-        SortedMap<Integer, KnownHostsEntry> pins = pins(target);
+        SortedMap<Integer, KnownHostsEntry> pins = pins(read(), target);
         List<SshPublicKey> keys =
                 pins.values().stream()
                         .filter(KnownHostsEntry::intact)
@@ -79,33 +82,25 @@ public final class KnownHosts {
     }
 
     /// The entries that pin a key of a host, damaged ones too, by the numbers of their lines.
-    private SortedMap<Integer, KnownHostsEntry> pins(SshTarget target) {
-        SortedMap<Integer, KnownHostsEntry> pins = entries();
-        pins.values().removeIf(entry -> entry.marked() || !entry.matches(target.knownHostsName()));
+    private SortedMap<Integer, KnownHostsEntry> pins(KnownLines known, SshTarget target) {
+        SortedMap<Integer, KnownHostsEntry> pins = entries(known, target);
+        pins.values().removeIf(KnownHostsEntry::marked);
         return pins;
-    }
-
-    private List<SshPublicKey> writtenKeysOf(SshTarget target) {
-        return pins(target).values().stream().map(KnownHostsEntry::key).toList();
     }
 
     /// Whether a key is marked `@revoked` for this host.
     public boolean isRevoked(SshTarget target, SshPublicKey key) {
-        return entries().values().stream()
-                .anyMatch(entry ->
-                        entry.revoked()
-                                && entry.matches(target.knownHostsName())
-                                && entry.key().equals(key));
+        return entries(read(), target).values().stream()
+                .anyMatch(entry -> entry.revoked() && entry.key().equals(key));
     }
 
     /// Adds a key to those of a host. Idempotent.
     public void pin(SshTarget target, SshPublicKey key) {
-        rewrite(lines -> {
-            var line = target.knownHostsName() + " " + key;
-            var all = new ArrayList<>(lines);
-            if (pins(target).values().stream()
+        rewrite(known -> {
+            var all = new ArrayList<>(known.lines());
+            if (pins(known, target).values().stream()
                     .noneMatch(pin -> pin.intact() && pin.key().equals(key))) {
-                all.add(line);
+                all.add(target.knownHostsName() + " " + key);
             }
             return all;
         });
@@ -150,93 +145,90 @@ public final class KnownHosts {
         }
     }
 
-    /// Makes these the only keys of a host. For keys from the provider, which take precedence over any earlier contact.
+    /// Makes these the only keys of their hosts. For keys from the provider, which take precedence over any earlier contact.
     /// A provider's key that the machine has replaced since is not restored.
-    public void replace(SshTarget target, Collection<SshPublicKey> keys) {
-        if (writtenKeysOf(target).equals(List.copyOf(keys))
-                || keys.stream().anyMatch(key -> isSucceeded(target, key))) {
-            return;
-        }
-        rewrite(lines -> {
-            var all = new ArrayList<>(without(lines, target));
-            keys.forEach(key -> all.add(target.knownHostsName() + " " + key));
+    public void replace(Map<SshTarget, List<SshPublicKey>> keys) {
+        rewrite(known -> {
+            var changed =
+                    new LinkedHashMap<
+                            String, SshTarget>(); // of two machines at one address the last counts
+            keys.keySet().forEach(target -> changed.put(target.knownHostsName(), target));
+            changed.values()
+                    .removeIf(target ->
+                            has(
+                                    pins(known, target).values(),
+                                    keys.getOrDefault(target, List.of())));
+            List<String> all = known.without(changed.values());
+            changed.forEach((name, target) ->
+                    keys.getOrDefault(target, List.of()).forEach(key -> all.add(name + " " + key)));
             return all;
         });
+    }
+
+    /// Whether pins are these keys, or the successor of one.
+    private static boolean has(Collection<KnownHostsEntry> pins, List<SshPublicKey> given) {
+        return pins.stream().map(KnownHostsEntry::key).toList().equals(given)
+                || pins.stream()
+                        .anyMatch(pin ->
+                                given.stream()
+                                        .anyMatch(key ->
+                                                pin.comment()
+                                                        .endsWith(INSTEAD_OF + key.fingerprint())));
     }
 
     /// Replaces a key from the provider by the machine's own, and records that, so that {@link #replace} does not
     /// restore the old one.
     public void succeed(SshTarget target, SshPublicKey given, SshPublicKey own) {
-        rewrite(lines -> {
-            var all = new ArrayList<>(without(lines, target));
+        rewrite(known -> {
+            List<String> all = known.without(List.of(target));
             all.add(target.knownHostsName() + " " + own + " " + INSTEAD_OF + given.fingerprint());
             return all;
         });
-    }
-
-    private boolean isSucceeded(SshTarget target, SshPublicKey given) {
-        return pins(target).values().stream()
-                .anyMatch(entry -> entry.comment().endsWith(INSTEAD_OF + given.fingerprint()));
     }
 
     /// Moves the keys of hosts to new addresses. All at once: one host may get another one's former address.
     ///
     /// @param moves old target → new target
     public void move(Map<SshTarget, SshTarget> moves) {
-        if (moves.keySet().stream().allMatch(from -> pins(from).isEmpty())) {
-            return;
-        }
-        rewrite(lines -> {
-            var kept = lines;
+        rewrite(known -> {
             var moved = new ArrayList<String>();
-            for (Map.Entry<SshTarget, SshTarget> move : moves.entrySet()) {
-                pins(move.getKey()).values().stream()
-                        .map(entry -> entry.lineFor(move.getValue().knownHostsName()))
-                        .forEach(moved::add);
-                kept = without(without(kept, move.getKey()), move.getValue());
+            moves.forEach((from, to) ->
+                    pins(known, from)
+                            .values()
+                            .forEach(entry -> moved.add(entry.lineFor(to.knownHostsName()))));
+            if (moved.isEmpty()) {
+                return known.lines();
             }
-            var all = new ArrayList<>(kept);
+            List<String> all =
+                    known.without(
+                            Stream.concat(moves.keySet().stream(), moves.values().stream())
+                                    .toList());
             all.addAll(moved);
             return all;
         });
     }
 
-    /// Removes a host's keys after its machine was removed: its address may be reused by another one.
-    public void forget(SshTarget target) {
-        if (!pins(target).isEmpty()) {
-            rewrite(lines -> without(lines, target));
-        }
+    /// Removes the keys of hosts after their machines were removed: their addresses may be reused by others.
+    public void forget(Collection<SshTarget> targets) {
+        rewrite(known ->
+                known.without(
+                        targets.stream()
+                                .filter(target -> !pins(known, target).isEmpty())
+                                .toList()));
     }
 
-    private List<String> without(List<String> lines, SshTarget target) {
-        return lines.stream()
-                .filter(line ->
-                        KnownHostsEntry.parse(line)
-                                .filter(e -> !e.marked())
-                                .filter(e -> e.matches(target.knownHostsName()))
-                                .isEmpty())
-                .toList();
-    }
-
-    /// By the numbers of their lines.
-    private SortedMap<Integer, KnownHostsEntry> entries() {
-        var entries = new TreeMap<Integer, KnownHostsEntry>();
-        String[] lines = text().split("\n", -1);
-        for (int number = 1; number <= lines.length; number++) {
-            String line = lines[number - 1];
-            if (line.isBlank() || line.strip().startsWith("#")) {
-                continue;
-            }
-            Optional<KnownHostsEntry> entry = KnownHostsEntry.parse(line);
-            if (number == lines.length) { // without its end: another process may be appending it
-                entry = entry.filter(each -> each.intact() || each.revoked());
-            } else if (entry.isEmpty()) {
-                throw broken(number, "not a host key line");
-            }
-            if (entry.isPresent()) {
-                entries.put(number, entry.get());
-            }
-        }
+    /// Those of a host, by the numbers of their lines.
+    private SortedMap<Integer, KnownHostsEntry> entries(KnownLines known, SshTarget target) {
+        known.findBroken()
+                .ifPresent(number -> {
+                    throw broken(number, "not a host key line");
+                });
+        SortedMap<Integer, KnownHostsEntry> entries = known.of(target);
+        entries.entrySet()
+                .removeIf(each ->
+                        known.isOpen(each.getKey())
+                                && !each.getValue().intact()
+                                && !each.getValue().revoked());
         return entries;
     }
 
@@ -246,10 +238,10 @@ public final class KnownHosts {
                 .withRemedy("sed -n " + line + "p " + ShellWords.quote(file.toString()));
     }
 
-    /// As for OpenSSH, a carriage return ends no line.
-    private List<String> lines() {
-        List<String> lines = List.of(text().split("\n", -1));
-        return lines.getLast().isEmpty() ? lines.subList(0, lines.size() - 1) : lines;
+    private KnownLines read() {
+        KnownLines now = last.next(text());
+        last = now;
+        return now;
     }
 
     private String text() {
@@ -261,12 +253,12 @@ public final class KnownHosts {
         }
     }
 
-    private void rewrite(UnaryOperator<List<String>> change) {
+    private void rewrite(Function<KnownLines, List<String>> change) {
         lock.lock();
         try {
-            List<String> before = lines();
+            KnownLines before = read();
             List<String> after = change.apply(before);
-            if (!after.equals(before)) {
+            if (!after.equals(before.lines())) {
                 write(after);
             }
         } catch (IOException | UncheckedIOException e) {

@@ -70,7 +70,7 @@ class KnownHostsAsOpenSshTest {
     void aCarriageReturnEndsNoLineAndANulDoes() throws Exception {
         KnownHosts known = known("#\rweb " + one + "\nweb " + two + "\0x\ndb " + one + "\n");
         assertThat(known.keysOf(WEB)).containsExactly(two);
-        known.forget(target("db"));
+        known.forget(List.of(target("db")));
         assertThat(known.keysOf(WEB)).containsExactly(two);
     }
 
@@ -100,9 +100,9 @@ class KnownHostsAsOpenSshTest {
     void aDamagedKeyCanBeReplacedAndForgotten() throws Exception {
         String text = "web " + one + "AAAA\n";
         KnownHosts known = known(text);
-        known.replace(WEB, List.of(two));
+        known.replace(Map.of(WEB, List.of(two)));
         assertThat(known.keysOf(WEB)).containsExactly(two);
-        known(text).forget(WEB);
+        known(text).forget(List.of(WEB));
         assertThat(known.file()).isEmptyFile();
     }
 
@@ -127,7 +127,7 @@ class KnownHostsAsOpenSshTest {
     @Test
     void aReplacedKeyDoesNotReturnInAFileWithCrLf() throws Exception {
         KnownHosts known = known("web " + two + " instead-of:" + one.fingerprint() + "\r\n");
-        known.replace(WEB, List.of(one));
+        known.replace(Map.of(WEB, List.of(one)));
         assertThat(known.keysOf(WEB)).containsExactly(two);
     }
 }

@@ -104,10 +104,10 @@ class KnownHostsTest {
     void replacesAndForgetsWithoutTouchingOthers() throws Exception {
         Files.writeString(folder.resolve("known_hosts"), "# by hand\n10.77.0.9 " + two + "\n");
         known().pin(WEB1, one);
-        known().replace(WEB1, List.of(two));
+        known().replace(Map.of(WEB1, List.of(two)));
         assertThat(known().keysOf(WEB1)).containsExactly(two);
 
-        known().forget(WEB1);
+        known().forget(List.of(WEB1));
 
         assertThat(folder.resolve("known_hosts")).hasContent("# by hand\n10.77.0.9 " + two + "\n");
     }
