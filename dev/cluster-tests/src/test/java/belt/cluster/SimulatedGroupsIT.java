@@ -59,7 +59,7 @@ class SimulatedGroupsIT {
                 cluster["Spec"].setdefault("Labels", {})["belt.autoscale.rules"] = sys.argv[1]
                 json.dump(cluster["Spec"], open("spec", "w"))
                 print(cluster["Version"]["Index"])' '%s' >version
-                api "swarm/update?version=$(<version)" -d @spec
+                api "swarm/update?version=$(<version)" --json @spec
                 """
                         .formatted(
                                 "{machines: [{name: \"w[1:%d]\", min: %d, max: %d, provider: digitalocean, size: s-1vcpu-1gb, labels: {tier: web}}], autoscale: {%s}}"
