@@ -5,7 +5,10 @@ import belt.client.image.ClusterImageSummary;
 import belt.client.link.Patience;
 import belt.client.link.Route;
 import belt.client.link.Upload;
+import belt.client.mirror.LeaseAnswer;
+import belt.client.mirror.MirrorParts;
 import belt.core.BeltException;
+import belt.core.Bytes;
 import belt.core.Secret;
 import belt.core.image.ClusterImage;
 import java.io.IOException;
@@ -13,6 +16,7 @@ import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -369,6 +373,67 @@ public final class ClusterClient implements AutoCloseable {
     /// @param serial its serial number
     public void revokeOperator(String serial) {
         wire.ask("DELETE", "/belt/v1/operators/" + word(serial), NOTHING);
+    }
+
+    /// The mirror of the operators' folder.
+    ///
+    /// @param classes of `open`, `admin` and `keys`; the first alone needs no more than the role `read`
+    /// @param since the version up to which the caller has the parts' content
+    /// @throws BeltException.NotFound if the leader is too old to keep one
+    public MirrorParts mirror(List<String> classes, long since) {
+        String path =
+                classes.equals(List.of("open"))
+                        ? "/open?"
+                        : "?class=" + String.join("&class=", classes) + "&";
+        JsonObject answer = object(get("/belt/v1/mirror" + path + "since=" + since));
+        var versions = new TreeMap<String, Long>();
+        var contents = new TreeMap<String, Bytes>();
+        for (JsonObject part : answer.objects("Parts")) {
+            versions.put(part.text("Name"), part.number("Version"));
+            if (part.has("Data")) {
+                contents.put(
+                        part.text("Name"), Bytes.of(Base64.getDecoder().decode(part.text("Data"))));
+            }
+        }
+        return new MirrorParts(answer.texts("Managers"), versions, contents);
+    }
+
+    /// Asks for the lease on the cluster's machines.
+    ///
+    /// @param holder a random text, by which it is renewed
+    /// @param former a holder that is known to have ended; empty for none
+    public LeaseAnswer leaseMirror(
+            String holder, String former, String who, String command, Duration time) {
+        JsonObject answer =
+                object(
+                        post(
+                                "/belt/v1/mirror/lease",
+                                JsonObject.empty()
+                                        .put(holder, "Holder")
+                                        .put(former, "Former")
+                                        .put(who, "Who")
+                                        .put(command, "Command")
+                                        .put(time.toSeconds(), "Seconds")));
+        return new LeaseAnswer(answer.flag("Granted"), answer.text("Who"), answer.text("Command"));
+    }
+
+    /// Renews that lease and replaces parts of the mirror; one without content is removed.
+    ///
+    /// @param time zero gives the lease back
+    /// @return the version of what was written
+    /// @throws BeltException.Conflict if somebody else has taken the lease
+    public long writeMirror(String holder, Duration time, Map<String, Bytes> parts) {
+        var data = new TreeMap<String, String>();
+        parts.forEach((name, content) ->
+                data.put(name, Base64.getEncoder().encodeToString(content.toArray())));
+        return object(
+                        post(
+                                "/belt/v1/mirror",
+                                JsonObject.empty()
+                                        .put(holder, "Holder")
+                                        .put(time.toSeconds(), "Seconds")
+                                        .put(data, "Parts")))
+                .number("Version");
     }
 
     /// The cluster's root certificate in PEM, byte for byte the text whose digest join tokens contain.

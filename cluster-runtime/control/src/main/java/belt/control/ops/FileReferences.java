@@ -23,6 +23,7 @@ final class FileReferences {
                                 view.file(each.id())
                                         .filter(file ->
                                                 file.kind() == kind
+                                                        && !file.isMirror()
                                                         && file.name().equals(each.name()))
                                         .isEmpty())
                         .map(FileReference::name)

@@ -4,6 +4,7 @@ import belt.control.allocator.PortAllocator;
 import belt.control.ops.ClaimOps;
 import belt.control.ops.ClusterOps;
 import belt.control.ops.FileOps;
+import belt.control.ops.MirrorOps;
 import belt.control.ops.MoveOps;
 import belt.control.ops.NetworkOps;
 import belt.control.ops.NodeOps;
@@ -25,6 +26,7 @@ import belt.model.Balance;
 import belt.model.ClusterSpec;
 import belt.model.FileSpec;
 import belt.model.JoinTicket;
+import belt.model.MirrorLease;
 import belt.model.Network;
 import belt.model.NetworkSpec;
 import belt.model.NodeFit;
@@ -39,6 +41,7 @@ import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.VolumeClaim;
 import belt.store.View;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,6 +57,7 @@ public final class DaemonControl implements ClusterControl {
     private final ClaimOps claims;
     private final OperatorOps operators;
     private final FileOps files;
+    private final MirrorOps mirror;
     private final NetworkOps networks;
 
     public DaemonControl(ManagerRole role) {
@@ -67,6 +71,7 @@ public final class DaemonControl implements ClusterControl {
         this.claims = new ClaimOps(role.store(), role.raft());
         this.operators = new OperatorOps(role.store(), role.raft(), role.clock());
         this.files = new FileOps(role.store(), role.raft());
+        this.mirror = new MirrorOps(role.store(), role.raft(), role.clock());
         this.networks = new NetworkOps(role.store(), role.raft());
     }
 
@@ -177,6 +182,16 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public Bytes fileContent(StoredFile file) {
         return files.content(file);
+    }
+
+    @Override
+    public MirrorLease leaseMirror(MirrorLease wanted, String former) {
+        return mirror.lease(wanted, former);
+    }
+
+    @Override
+    public long writeMirror(String holder, Duration time, Map<String, Bytes> parts) {
+        return mirror.write(holder, time, parts);
     }
 
     @Override

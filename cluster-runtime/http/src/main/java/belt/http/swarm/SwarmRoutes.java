@@ -6,6 +6,7 @@ import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiHandler;
 import belt.http.server.Router;
 import belt.http.swarm.cluster.BackupApi;
+import belt.http.swarm.cluster.MirrorApi;
 import belt.http.swarm.cluster.NodesApi;
 import belt.http.swarm.cluster.OperatorsApi;
 import belt.http.swarm.cluster.SwarmApi;
@@ -103,6 +104,7 @@ public final class SwarmRoutes {
         new ImagesApi(engine, passThrough).addTo(router);
         new TicketsApi(gate, clock).addTo(router);
         new OperatorsApi(gate).addTo(router);
+        new MirrorApi(gate).addTo(router);
         new PlacementApi(gate).addTo(router);
         new ClaimsApi(gate).addTo(router);
         new HistoryApi(gate).addTo(router);

@@ -154,6 +154,7 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
     private static Optional<ClusterEvent> file(
             @Nullable StoredFile before, @Nullable StoredFile after) {
         return Optional.ofNullable(after == null ? before : after)
+                .filter(present -> !present.isMirror())
                 .map(present ->
                         new ClusterEvent(
                                 present.kind().toString(),

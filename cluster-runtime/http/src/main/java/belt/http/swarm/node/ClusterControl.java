@@ -6,6 +6,7 @@ import belt.model.Balance;
 import belt.model.ClusterSpec;
 import belt.model.FileSpec;
 import belt.model.JoinTicket;
+import belt.model.MirrorLease;
 import belt.model.Network;
 import belt.model.NetworkSpec;
 import belt.model.NodeFit;
@@ -21,6 +22,7 @@ import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.VolumeClaim;
 import belt.store.View;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -110,6 +112,18 @@ public interface ClusterControl {
 
     /// The content of a secret or config.
     Bytes fileContent(StoredFile file);
+
+    /// Grants the lease on the cluster's machines, unless somebody else has it.
+    ///
+    /// @param former a holder that is known to have ended; empty for none
+    /// @return the lease that holds now
+    MirrorLease leaseMirror(MirrorLease wanted, String former);
+
+    /// Renews that lease, and replaces parts of the mirror; one without content is removed.
+    ///
+    /// @param time zero gives the lease back
+    /// @return the version of what was written
+    long writeMirror(String holder, Duration time, Map<String, Bytes> parts);
 
     /// Stores a network.
     ///

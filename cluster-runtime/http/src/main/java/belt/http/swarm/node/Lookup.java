@@ -62,10 +62,13 @@ public final class Lookup {
 
     /// @throws ApiError 404 if there is none, 400 if it is ambiguous
     public static StoredFile file(View view, FileKind kind, String text) {
-        List<StoredFile> all = view.files().stream().filter(each -> each.kind() == kind).toList();
+        List<StoredFile> all =
+                view.files().stream()
+                        .filter(each -> each.kind() == kind && !each.isMirror())
+                        .toList();
         return view.file(text)
                 .filter(all::contains)
-                .or(() -> view.fileByName(kind, text))
+                .or(() -> view.fileByName(kind, text).filter(all::contains))
                 .orElseGet(() -> only(kind.toString(), text, all, StoredFile::id));
     }
 

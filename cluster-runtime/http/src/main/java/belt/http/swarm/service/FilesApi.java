@@ -53,7 +53,7 @@ public final class FilesApi {
                 cluster.store()
                         .read(view ->
                                 view.files().stream()
-                                        .filter(each -> each.kind() == kind)
+                                        .filter(each -> each.kind() == kind && !each.isMirror())
                                         .filter(each -> matches(each, filters))
                                         .toList());
         exchange.longJson(
