@@ -58,10 +58,13 @@ import belt.cli.term.Io;
 import belt.cli.term.TerminalPrompt;
 import belt.core.BeltException;
 import belt.operations.invocation.RequestProblem;
+import belt.operations.mirror.FolderRefresh;
+import belt.operations.state.ClusterState;
 import belt.operations.state.History;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.slf4j.LoggerFactory;
@@ -130,8 +133,12 @@ public final class Belt {
                     e.code() == RequestProblem.CONFIRM && interrupts.exitCode() != 0
                             || Thread.currentThread().isInterrupted();
             return cutShort ? interrupted() : report(e);
-        } catch (InterruptedException _) {
-            return interrupted();
+        } catch (InterruptedException e) {
+            // what ended the work may be a lost lease, which says so when it is closed
+            return e.getSuppressed().length > 0
+                            && e.getSuppressed()[0] instanceof BeltException.Conflict why
+                    ? report(why)
+                    : interrupted();
         } catch (RuntimeException
                 | StackOverflowError e) { // outermost frame: any exception here is a bug in belt
             return report(new BeltException.Bug("something went wrong inside belt: " + e, e));
@@ -212,6 +219,9 @@ public final class Belt {
         sayUseless(call);
         int exit;
         try (call) {
+            if (spec.group() != Spec.Group.BELT && spec.group() != Spec.Group.START) {
+                refresh(call);
+            }
             exit =
                     call.find(Globals.WATCH).isPresent() && spec.options().contains(Globals.WATCH)
                             ? new Watching(command, call).run()
@@ -225,6 +235,14 @@ public final class Belt {
             return interrupted();
         }
         return exit == Exit.DONE && pending && call.has(Globals.EXIT_CODE) ? Exit.CHANGES : exit;
+    }
+
+    /// Lets the command see what other operators did to the machines of the cluster in use.
+    private static void refresh(Call call) throws InterruptedException {
+        Optional<ClusterState> cluster = call.workspace().findCurrent(call.find(Globals.CONTEXT));
+        if (cluster.filter(ClusterState::isShared).isPresent()) {
+            FolderRefresh.run(call.invocation(), cluster.get());
+        }
     }
 
     /// Warns about options of other commands, which have no effect here.

@@ -148,6 +148,7 @@ class ArchitectureTest extends ArchitectureContract {
                     "tokens",
                     "waiting",
                     "operators",
+                    "mirror",
                     "rootPem",
                     "hasContent",
                     "claims",

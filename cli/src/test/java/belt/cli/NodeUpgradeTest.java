@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.cli.Scenario.Attempt;
 import belt.cli.hosts.ChangeGate.Change;
 import belt.cli.hosts.Host;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -70,6 +72,23 @@ class NodeUpgradeTest {
                         int boots = host.boots();
                         return () -> assertThat(host.boots()).isGreaterThan(boots);
                     });
+
+    @Test
+    @Tag("full")
+    void anAdminUpgradesANodeFromAFolderOfTheirOwn() throws Exception {
+        try (HostedCluster cluster = HostedCluster.start()) {
+            String version = cluster.release();
+            Path given = Path.of(cluster.belt("operator create ada --role admin").out.strip());
+            Files.createSymbolicLink(given.resolve("bundle"), cluster.folder().resolve("bundle"));
+            var ada = new BeltRun(given);
+            ada.env.putAll(cluster.operator().env);
+            String worker = cluster.workers().getFirst();
+
+            ada.belt(0, "node", "upgrade", worker);
+
+            assertThat(cluster.versions(List.of(worker))).containsExactly(version);
+        }
+    }
 
     /// The upgrade of a worker that would end its tasks, had they not moved.
     ///

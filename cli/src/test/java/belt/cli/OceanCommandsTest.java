@@ -54,6 +54,21 @@ class OceanCommandsTest {
     }
 
     @Test
+    void upMakesNoSecondClusterOfAName(@TempDir Path elsewhere) throws Exception {
+        belt(0, "create", "s-1vcpu-1gb", "a", "--bare", "--budget", "1000");
+        Files.writeString(elsewhere.resolve("belt.yaml"), TWO_REGIONS.replace("shop", "demo"));
+        var lost = new BeltRun(elsewhere);
+        lost.env.putAll(env);
+
+        lost.belt(6, "up", "--plan");
+        lost.belt(6, "up", "-y", "--accept-risk", "cost");
+
+        assertThat(lost.err).contains("has a cluster named demo already", "belt adopt root@");
+        assertThat(ocean.paid()).containsExactly("a");
+        assertThat(elsewhere.resolve(".belt")).doesNotExist();
+    }
+
+    @Test
     void makesShowsAndRemovesMachines() {
         belt(0, "create", "s-1vcpu-1gb", "web[01:12]", "--plan");
         assertThat(out).contains("+ machine web12").contains("cost: $");

@@ -2,7 +2,7 @@ package belt.cli.command;
 
 import belt.core.Deadline;
 import belt.operations.cluster.ClusterContext;
-import belt.operations.machine.MachineOperations;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -151,7 +151,7 @@ public final class Execution {
             return work.run();
         }
         try (var _ = call.interrupts().during(call.again());
-                var _ = MachineOperations.lock(locked, holder)) {
+                var _ = ClusterLock.take(locked, holder)) {
             return work.run();
         }
     }

@@ -193,8 +193,14 @@ final class FakeProvider implements MachineProvider {
         }
     }
 
+    /// A link makes two folders see the same machines, as a cloud does.
     private Path folder() {
-        return context.stateDir().resolve("fake");
+        Path own = context.stateDir().resolve("fake");
+        try {
+            return Files.isSymbolicLink(own) ? Files.readSymbolicLink(own) : own;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private List<String> names() {

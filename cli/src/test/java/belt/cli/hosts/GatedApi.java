@@ -11,6 +11,9 @@ record GatedApi(ApiHandler api, ChangeGate gate) implements ApiHandler {
     /// By it a command keeps the record of its operation, on a thread and at times of its own.
     private static final String RECORD = "/swarm/update";
 
+    /// And by this its lease.
+    private static final String MIRROR = "/belt/v1/mirror";
+
     @Override
     public void answer(Exchange exchange) throws IOException, InterruptedException {
         if (exchange.header(LeaderForwarder.COMMAND) == null
@@ -19,7 +22,9 @@ record GatedApi(ApiHandler api, ChangeGate gate) implements ApiHandler {
             return;
         }
         String what = exchange.method() + " " + exchange.path().replaceAll("[0-9a-z]{25}", "ID");
-        if (exchange.path().equals(RECORD) ? gate.isShut() : !gate.pass(what)) {
+        if (exchange.path().equals(RECORD) || exchange.path().startsWith(MIRROR)
+                ? gate.isShut()
+                : !gate.pass(what)) {
             exchange.cut(new IOException("belt is shut out"));
             return;
         }

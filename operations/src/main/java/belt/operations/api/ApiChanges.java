@@ -8,6 +8,8 @@ import belt.client.OperatorSummary;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.client.link.Upload;
+import belt.client.mirror.LeaseAnswer;
+import belt.core.Bytes;
 import belt.core.Secret;
 import belt.core.image.ClusterImage;
 import belt.operations.state.Access;
@@ -87,6 +89,18 @@ public record ApiChanges(ClusterClient client, Access access) {
     /// As {@link ClusterClient#revokeOperator}.
     public void revokeOperator(String serial) {
         changing("revoke an operator's certificate").revokeOperator(serial);
+    }
+
+    /// As {@link ClusterClient#leaseMirror}.
+    public LeaseAnswer leaseMirror(
+            String holder, String former, String who, String command, Duration time) {
+        return changing("take the lease on the machines")
+                .leaseMirror(holder, former, who, command, time);
+    }
+
+    /// As {@link ClusterClient#writeMirror}.
+    public long writeMirror(String holder, Duration time, Map<String, Bytes> parts) {
+        return changing("write the mirror").writeMirror(holder, time, parts);
     }
 
     /// As {@link ClusterClient#changeNode}.

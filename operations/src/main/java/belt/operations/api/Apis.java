@@ -467,6 +467,15 @@ public final class Apis implements Connections.Kept {
         }
     }
 
+    /// The best that answers of these machines: a manager with a leader, another manager, any node.
+    ///
+    /// @param machines in the order of preference
+    public Optional<Reached> findBest(List<Machine> machines, Patience patience)
+            throws InterruptedException {
+        return new FirstResponder<Reached>(machine -> pinged(machine, patience), Reached::rank)
+                .run(machines, HEAD_START.dividedBy(2));
+    }
+
     /// Once for each command.
     private void warnOfExpiry(Machine machine) {
         if (!expiryChecked) {

@@ -2,6 +2,7 @@ package belt.operations.backup;
 
 import belt.core.AtomicFile;
 import belt.core.BeltException;
+import belt.core.Bytes;
 import belt.core.FileFailure;
 import belt.core.Secret;
 import java.io.ByteArrayInputStream;
@@ -14,17 +15,22 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import javax.crypto.AEADBadTagException;
 import org.jspecify.annotations.Nullable;
 
-/// A backup on the disk: a head of readable lines that ends with an empty one, then the compressed and encrypted state.
+/// A backup on the disk: a head of readable lines that ends with an empty one, then the compressed and encrypted state and
+/// operators' folder.
 /// Whoever has the passphrase has the cluster's CA key and all of its secrets.
 public final class BackupFile {
     private static final int FORMAT = 1;
     private static final String FIRST = "belt-backup ";
     private static final int MAX_HEAD = 4096;
+
+    /// The field with the length of the operators' folder. That follows the state's gzip stream, where release 0.1 does not look.
+    private static final String FOLDER = "folder";
 
     /// What can be read without the passphrase.
     ///
@@ -57,7 +63,7 @@ public final class BackupFile {
     /// Writes a new file that only its owner may read.
     ///
     /// @throws BeltException.Conflict if there is one already
-    static void write(Path file, Summary summary, byte[] state, Secret passphrase) {
+    static void write(Path file, Summary summary, byte[] state, Bytes folder, Secret passphrase) {
         requireNew(file);
         var key = BackupKey.create(passphrase);
         byte[] head =
@@ -76,6 +82,10 @@ public final class BackupFile {
                                 + "services: "
                                 + summary.services()
                                 + "\n"
+                                + FOLDER
+                                + ": "
+                                + folder.length()
+                                + "\n"
                                 + "salt: "
                                 + key.salt()
                                 + "\n"
@@ -83,7 +93,7 @@ public final class BackupFile {
                                 + key.check()
                                 + "\n\n")
                         .getBytes(StandardCharsets.UTF_8);
-        byte[] encrypted = key.encrypt(compressed(state), head);
+        byte[] encrypted = key.encrypt(content(state, folder), head);
         try {
             AtomicFile.of(file)
                     .withMode("rw-------")
@@ -186,6 +196,27 @@ public final class BackupFile {
         }
     }
 
+    /// The operators' folder; empty in a backup of release 0.1.
+    ///
+    /// @param passphrase the right one
+    /// @throws BeltException.InvalidInput if the file is damaged
+    Optional<Bytes> folder(Secret passphrase) {
+        try {
+            byte[] all = key(passphrase).decrypt(encrypted, head);
+            String length = fields.getOrDefault(FOLDER, "");
+            return length.matches("[1-9][0-9]{0,8}") && Integer.parseInt(length) < all.length
+                    ? Optional.of(
+                            Bytes.of(
+                                    Arrays.copyOfRange(
+                                            all,
+                                            all.length - Integer.parseInt(length),
+                                            all.length)))
+                    : Optional.empty();
+        } catch (AEADBadTagException _) {
+            throw unreadable(file, "it is damaged");
+        }
+    }
+
     private BackupKey key(Secret passphrase) {
         Tried last = tried;
         if (last != null && last.passphrase().equals(passphrase)) {
@@ -200,13 +231,14 @@ public final class BackupFile {
         }
     }
 
-    private static byte[] compressed(byte[] state) {
+    private static byte[] content(byte[] state, Bytes folder) {
         var bytes = new ByteArrayOutputStream();
         try (var out = new GZIPOutputStream(bytes)) {
             out.write(state);
         } catch (IOException e) {
             throw new BeltException.Bug("an array can be written", e);
         }
+        bytes.writeBytes(folder.toArray());
         return bytes.toByteArray();
     }
 

@@ -9,11 +9,14 @@ import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.StoppedMachines;
+import belt.operations.invocation.Invocation;
 import belt.operations.invocation.Risk;
 import belt.operations.invocation.Risks;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.ManagerRules;
+import belt.operations.mirror.MirroredFolder;
 import belt.operations.power.Managers;
+import belt.operations.state.StateProblem;
 import belt.provider.Machine;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -55,8 +58,24 @@ public final class ClusterBackup {
                         now.truncatedTo(ChronoUnit.SECONDS),
                         client.nodes().size(),
                         client.services().size());
-        BackupFile.write(file, summary, client.backup(), passphrase);
+        BackupFile.write(
+                file, summary, client.backup(), MirroredFolder.of(context).pack(), passphrase);
         return summary;
+    }
+
+    /// The operators' folder in a backup.
+    ///
+    /// @throws BeltException.NotFound if it has none
+    public static MirroredFolder folderIn(Invocation invocation, BackupFile backup)
+            throws InterruptedException {
+        return backup.folder(new BackupPassphrase(invocation).of(backup))
+                .map(MirroredFolder::unpack)
+                .orElseThrow(() ->
+                        new BeltException.NotFound(
+                                StateProblem.NO_MIRROR,
+                                "the backup of "
+                                        + backup.summary().made()
+                                        + " has no copy of the folder: belt 0.1 wrote it"));
     }
 
     /// Checks whether a machine may continue a cluster, and asks if managers of the cluster in use still work: belt would

@@ -6,6 +6,7 @@ import belt.operations.Progress;
 import belt.operations.credential.CredentialFinder;
 import belt.operations.invocation.Connections;
 import belt.operations.invocation.Environment;
+import belt.operations.invocation.Halt;
 import belt.operations.invocation.Invocation;
 import belt.operations.invocation.Limits;
 import belt.operations.invocation.Prompt;
@@ -220,7 +221,7 @@ public final class ClusterContext implements Invocation {
 
     /// The same; what is waited for is shown, and Ctrl-C ends the waiting.
     public Surroundings around(Progress progress) {
-        return around(new ShownWaiting(progress, invocation.interrupts()));
+        return around(new ShownWaiting(progress, interrupts()));
     }
 
     private Surroundings around(Waiting waiting) {
@@ -282,7 +283,9 @@ public final class ClusterContext implements Invocation {
 
     @Override
     public StopRequest interrupts() {
-        return invocation.interrupts();
+        StopRequest operator = invocation.interrupts();
+        Halt own = Halt.of(invocation);
+        return () -> operator.requested() || own.requested();
     }
 
     @Override

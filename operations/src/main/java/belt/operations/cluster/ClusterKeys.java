@@ -3,6 +3,7 @@ package belt.operations.cluster;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Secret;
+import belt.operations.invocation.Invocation;
 import belt.operations.state.ClusterState;
 import belt.operations.state.StateProblem;
 import belt.pki.Operator;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// The keys that belt keeps for a cluster: the SSH key, the operator CA, the operator's certificate. Each is made when
@@ -31,14 +33,56 @@ public final class ClusterKeys {
     private final ClusterState cluster;
     private final InstantSource clock;
 
+    private final LentKeys lent;
+
+    /// Those in the folder alone.
     public ClusterKeys(ClusterState cluster, InstantSource clock) {
+        this(cluster, clock, new LentKeys());
+    }
+
+    private ClusterKeys(ClusterState cluster, InstantSource clock, LentKeys lent) {
         this.cluster = cluster;
         this.clock = clock;
+        this.lent = lent;
+    }
+
+    /// Those in the folder; for a personal folder, those that the cluster lends.
+    public static ClusterKeys of(Invocation invocation, ClusterState cluster) {
+        return new ClusterKeys(
+                cluster, invocation.environment().clock(), LentKeys.of(invocation, cluster));
+    }
+
+    public static ClusterKeys of(ClusterContext context) {
+        return of(context, context.cluster());
+    }
+
+    /// A personal SSH key must not become a new machine's only one: nobody else could log in.
+    private Secret borrowed(String file) {
+        return lent.find(file)
+                .orElseThrow(() ->
+                        new BeltException.InvalidInput(
+                                        OperateProblem.NO_CA,
+                                        "the operator CA of "
+                                                + cluster.name()
+                                                + " is not in "
+                                                + cluster.folder())
+                                .withDetail(
+                                        "a manager lends it and the cluster's SSH key to operators with the role admin, and none did"));
+    }
+
+    /// The key of the operator CA; empty if there is none yet.
+    public Optional<Secret> findCaKey() {
+        return cluster.isPersonal()
+                ? lent.find(LentKeys.CA_KEY)
+                : cluster.read(LentKeys.CA_KEY).map(Secret::of);
     }
 
     /// The public line of the cluster's SSH key. Where there is none yet and nothing may be written, that of a
     /// temporary one: enough for a plan.
     public String sshPublicKey() {
+        if (cluster.isPersonal()) {
+            return borrowed(LentKeys.SSH_PUBLIC_KEY).reveal().strip();
+        }
         Path file = cluster.sshKey();
         try {
             if (!Files.exists(file)) {
@@ -56,6 +100,9 @@ public final class ClusterKeys {
 
     /// The cluster's private SSH key, made if there is none yet.
     public Secret sshPrivateKey() {
+        if (cluster.isPersonal()) {
+            return borrowed(LentKeys.SSH_KEY);
+        }
         sshPublicKey();
         try {
             return Secret.of(Files.readString(cluster.sshKey()));
@@ -94,13 +141,15 @@ public final class ClusterKeys {
 
     /// The cluster's operator CA.
     ///
-    /// @throws BeltException.InvalidInput if this folder has got its certificate from another one, which has the CA
+    /// @throws BeltException.InvalidInput if this is a personal folder, and no manager lends it the CA
     public OperatorCa operatorCa() {
+        if (cluster.isPersonal()) {
+            return OperatorCa.of(borrowed(LentKeys.CA).reveal(), borrowed(LentKeys.CA_KEY), clock);
+        }
         Path root = cluster.pki().resolve("ca.pem");
         Path key = cluster.pki().resolve("ca-key.pem");
         try {
             if (!Files.exists(key)) {
-                requireNone();
                 OperatorCa made = OperatorCa.create(clock);
                 write(root, made.rootPem());
                 write(key, made.keyPem().reveal()); // last: with it the CA counts as made
@@ -111,19 +160,15 @@ public final class ClusterKeys {
         }
     }
 
-    /// Nodes would accept no certificate of a new CA.
-    private void requireNone() {
-        if (Files.exists(cluster.folder().resolve("certs/cert.pem"))) {
-            throw new BeltException.InvalidInput(
-                    OperateProblem.NO_CA,
-                    "the operator CA of " + cluster.name() + " is not in " + cluster.folder());
-        }
-    }
-
     /// Makes sure that `certs/` holds a client certificate with more than half of its life left.
+    ///
+    /// A personal one stays: the cluster would not know its successor, and could not revoke it by name.
     ///
     /// @param user the name in it
     public void ensureClientCertificate(String user) {
+        if (cluster.isPersonal()) {
+            return;
+        }
         Path folder = cluster.certificates();
         Path certificate = folder.resolve("cert.pem");
         try {

@@ -18,9 +18,12 @@ public enum OperateProblem implements ProblemCode {
             "node.other-cluster",
             "Remove the server from the other cluster first: belt rm NODE, where that cluster was made"),
     NOTHING_TAGGED("adopt.nothing-tagged", "Check the name, the provider and the account"),
+    NAMESAKE("adopt.cluster-exists", "Rebuild its folder with belt adopt, or choose another name"),
     OTHER_KEY("adopt.other-key", "Move the key that is there away, if the other is the right one"),
     NO_KEY("adopt.no-key", "Give the private key's file, with its .pub beside it"),
-    NO_CA("operator.no-ca", "Run the command in the folder in which the cluster was made"),
+    NO_CA(
+            "operator.no-ca",
+            "Start a manager, or run the command in the folder in which the cluster was made"),
     WAIT("status.not-reached", "Look at the machines with belt ls; give --timeout more time");
 
     private final String id;

@@ -10,6 +10,7 @@ import belt.operations.Progress;
 import belt.operations.api.Apis;
 import belt.operations.api.ManagerPlace;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.ClusterKeys;
 import belt.operations.cluster.ClusterSites;
 import belt.operations.creation.Finish;
 import belt.operations.creation.FirstBoot;
@@ -92,7 +93,9 @@ public final class JoinFinish implements Finish {
 
     private synchronized TicketBook tickets() {
         if (tickets == null) {
-            tickets = TicketBook.of(clusterContext.cluster(), () -> apis.changes(manager()), role);
+            tickets =
+                    TicketBook.of(
+                            ClusterKeys.of(clusterContext), () -> apis.changes(manager()), role);
         }
         return tickets;
     }

@@ -4,8 +4,8 @@ import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Secret;
 import belt.operations.api.ApiChanges;
+import belt.operations.cluster.ClusterKeys;
 import belt.operations.creation.FirstBoot;
-import belt.operations.state.ClusterState;
 import belt.pki.JoinToken;
 import belt.provider.Batch;
 import belt.provision.JoinScript;
@@ -39,17 +39,14 @@ public final class TicketBook implements FirstBoot {
     }
 
     /// @param manager a manager's API, found anew each time
-    /// @throws BeltException.MissingCredentials if the key of the operator CA is not on this host
-    static TicketBook of(ClusterState cluster, Supplier<ApiChanges> manager, JoinRole role) {
+    /// @throws BeltException.MissingCredentials if the key of the operator CA is not at hand
+    static TicketBook of(ClusterKeys keys, Supplier<ApiChanges> manager, JoinRole role) {
         Secret key =
-                cluster.read("pki/ca-key.pem")
-                        .map(Secret::of)
+                keys.findCaKey()
                         .orElseThrow(() ->
                                 new BeltException.MissingCredentials(
                                         CoreProblem.STATE_DAMAGED,
-                                        "the operator CA's key of cluster "
-                                                + cluster.name()
-                                                + " is not here; tickets are made with it"));
+                                        "the key of the cluster's operator CA is not here; tickets are made with it"));
         String digest = JoinToken.digestOf(manager.get().client().rootPem());
         return new TicketBook(manager, role, digest, key);
     }

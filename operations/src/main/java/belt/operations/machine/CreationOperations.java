@@ -237,7 +237,7 @@ public final class CreationOperations {
         if (!type.can(Capability.HOST_KEYS) || creation.hasKeylessCalls()) {
             return told;
         }
-        Secret secret = new ClusterKeys(clusterContext.cluster(), clock).sshPrivateKey();
+        Secret secret = ClusterKeys.of(clusterContext).sshPrivateKey();
         return new HostKeyBoot(told, secret, type.mostUserDataBytes());
     }
 

@@ -17,7 +17,6 @@ import belt.operations.ssh.ClusterSsh;
 import belt.operations.state.ClusterState;
 import belt.operations.state.Inventory;
 import belt.operations.state.Journal;
-import belt.operations.state.StateLock;
 import belt.provider.Capability;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
@@ -44,7 +43,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// Makes, starts, stops and removes machines, and keeps inventory, journal and pinned keys in step. The caller holds the
 /// cluster's lock.
@@ -76,18 +74,6 @@ public final class MachineOperations {
         this.progress = progress;
     }
 
-    /// Takes the cluster's lock for a command.
-    public static StateLock lock(ClusterContext clusterContext, String command) {
-        return clusterContext.cluster().lock(command, clusterContext.environment().clock());
-    }
-
-    /// The same for work that a plan does too, without writing.
-    ///
-    /// @return null in a plan
-    public static @Nullable StateLock lockToWrite(ClusterContext clusterContext, String command) {
-        return clusterContext.planning() ? null : lock(clusterContext, command);
-    }
-
     /// Makes machines, or finishes those that an earlier run left half made. What could not be made stays open for `belt
     /// resume`.
     ///
@@ -116,6 +102,7 @@ public final class MachineOperations {
                     creations.make(machineOrder, open, creations.plan(machineOrder, open), earlier);
             made.endIfAllAre(Stage.ADDRESSED);
             remember(made.outcomes());
+            clusterContext.cluster().noteMadeByUp(clusterContext.environment().clock());
             return made.outcomes();
         }
     }
@@ -151,9 +138,7 @@ public final class MachineOperations {
 
     /// What a provider is asked for.
     public CreateRequest request(String provider, MachineRequest spec) {
-        String key =
-                new ClusterKeys(clusterContext.cluster(), clusterContext.environment().clock())
-                        .sshPublicKey();
+        String key = ClusterKeys.of(clusterContext).sshPublicKey();
         return CreateRequest.of(
                 spec.names(),
                 MachineSpec.of(spec.size(), key)

@@ -61,7 +61,7 @@ public final class OutcomeSummary {
 
     /// A failure's message without the node that it begins with, maybe with its address in brackets, or without the
     /// address that stands for it, so that the same one on many nodes is one reason.
-    private static String reason(Outcome.Failed<?> failed) {
+    public static String reason(Outcome.Failed<?> failed) {
         return String.valueOf(failed.problem().getMessage())
                 .replaceFirst(
                         "^" + Pattern.quote(failed.node()) + "(: | \\([^ )]+@[^ )]+\\):? | )", "")

@@ -164,7 +164,7 @@ public final class MonitorStack {
 
     private Map<String, String> forPrometheus() {
         Path folder = clusterContext.cluster().folder();
-        var keys = new ClusterKeys(clusterContext.cluster(), clusterContext.environment().clock());
+        var keys = ClusterKeys.of(clusterContext);
         boolean needed = writes() && !Files.exists(folder.resolve(CERTIFICATE));
         Map<String, String> made = needed ? keys.issueReader(NAME) : Map.of();
         var values = new LinkedHashMap<String, String>();

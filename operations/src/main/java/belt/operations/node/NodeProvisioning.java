@@ -126,7 +126,7 @@ public final class NodeProvisioning {
     ///
     /// @return one outcome a machine
     public List<Outcome<Plan>> pending(Collection<Machine> machines) throws InterruptedException {
-        var keys = new ClusterKeys(clusterContext.cluster(), clusterContext.environment().clock());
+        var keys = ClusterKeys.of(clusterContext);
         OperatorCa ca = keys.operatorCa();
         var requests = new ArrayList<NodeProvisioner.NodeRequest>();
         int nodes = clusterContext.cluster().inventory().machines().size();
@@ -159,7 +159,7 @@ public final class NodeProvisioning {
     /// @return one outcome a machine
     public List<Outcome<NodeProvisioner.Provisioned>> provision(Collection<Machine> machines)
             throws InterruptedException {
-        var keys = new ClusterKeys(clusterContext.cluster(), clusterContext.environment().clock());
+        var keys = ClusterKeys.of(clusterContext);
         OperatorCa ca = keys.operatorCa();
         keys.ensureClientCertificate(System.getProperty("user.name", "operator"));
         var specs = new ArrayList<NodeProvisioner.NodeRequest>();

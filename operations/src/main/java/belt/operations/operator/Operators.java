@@ -4,16 +4,29 @@ import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.OperatorSummary;
 import belt.core.BeltException;
+import belt.core.CoreProblem;
 import belt.core.Nearest;
+import belt.core.Outcome;
+import belt.core.Words;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
+import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
+import belt.operations.cluster.StoppedMachines;
 import belt.operations.invocation.RequestProblem;
+import belt.operations.invocation.Risks;
+import belt.operations.machine.OutcomeSummary;
+import belt.operations.mirror.ClusterLock;
+import belt.operations.ssh.AdminKeys;
+import belt.operations.ssh.KeyDelivery;
 import belt.operations.state.ClusterState;
 import belt.pki.CertificateRejected;
 import belt.pki.Operator;
 import belt.pki.OperatorCa;
+import belt.pki.OperatorRole;
 import belt.pki.Pem;
+import belt.provider.Machine;
+import belt.provision.ssh.key.SshKeyPair;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -24,25 +37,37 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/// The operators of a cluster: makes their certificates here, where the operator CA is, and tells the cluster of them, so
+/// The operators of a cluster: makes their certificates here, and tells the cluster of them, so
 /// that they can be listed and revoked.
 public final class Operators {
     private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._@-]{0,62}";
 
+    private final ClusterContext context;
     private final ClusterState cluster;
     private final ClusterClient manager;
     private final ApiChanges changes;
     private final InstantSource clock;
 
-    public Operators(ClusterState cluster, Apis apis, ClusterClient manager, InstantSource clock) {
-        this.cluster = cluster;
+    private Operators(ClusterContext context, Apis apis, ClusterClient manager) {
+        this.context = context;
+        this.cluster = context.cluster();
         this.manager = manager;
         this.changes = apis.changes(manager);
-        this.clock = clock;
+        this.clock = context.environment().clock();
+    }
+
+    /// @throws BeltException.Unreachable if no manager answers
+    public static Operators of(ClusterContext context) throws InterruptedException {
+        Apis apis = Apis.of(context);
+        return new Operators(context, apis, apis.manager().client());
     }
 
     /// What a new operator needs.
@@ -60,10 +85,70 @@ public final class Operators {
         }
     }
 
-    /// Makes a certificate. The operator's earlier ones stay valid.
-    public Made create(Operator operator, Duration validity) {
+    /// Makes a certificate, and for an admin an SSH key that the machines let in. The operator's earlier ones stay valid.
+    public Made create(Operator operator, Duration validity) throws InterruptedException {
+        return create(operator, validity, operator.role() == OperatorRole.ADMIN);
+    }
+
+    /// The same for a program that borrows the cluster's SSH key when it logs in: no machine is touched.
+    public Made createWithoutSshKey(Operator operator, Duration validity)
+            throws InterruptedException {
+        return create(operator, validity, false);
+    }
+
+    private Made create(Operator operator, Duration validity, boolean withSshKey)
+            throws InterruptedException {
         checkName(operator.name());
-        OperatorCa ca = new ClusterKeys(cluster, clock).operatorCa();
+        var folder = new OperatorFolder(context, operator.name());
+        if (operator.role() != OperatorRole.ADMIN) {
+            folder.write(issue(operator, validity).files());
+            return new Made(folder.path(), folder.certificates());
+        }
+        Issued issued;
+        SshKeyPair key = withSshKey ? SshKeyPair.generate(operator.name()) : null;
+        try (ClusterLock lock = ClusterLock.takeToPlan(context, "operator create")) {
+            issued = issue(operator, validity);
+            cluster.markShared();
+            if (key != null) {
+                var keys = new AdminKeys(cluster);
+                keys.add(
+                        AdminKeys.Key.of(
+                                serial(issued.certificate()),
+                                operator.name(),
+                                issued.certificate().getNotAfter().toInstant(),
+                                key.publicLine()));
+                lock.keysDelivered();
+                Map<String, BeltException> failed =
+                        new KeyDelivery(context)
+                                .deliver(running(keys.lacking(cluster.inventory().machines())));
+                if (!failed.isEmpty()) {
+                    context.out()
+                            .warn(
+                                    Risks.named(List.copyOf(failed.keySet()))
+                                            + ": the SSH key of "
+                                            + operator.name()
+                                            + " is not there ("
+                                            + failed.values().iterator().next().getMessage()
+                                            + "); belt borrows the cluster's key instead");
+                }
+            }
+        }
+        folder.writeForAdmin(
+                issued.files(), key); // once the mirror has all that the folder begins with
+        return new Made(folder.path(), folder.certificates());
+    }
+
+    private static List<Machine> running(List<Machine> machines) {
+        return machines.stream()
+                .filter(each -> !StoppedMachines.isRecorded(each) && !each.addresses().isEmpty())
+                .toList();
+    }
+
+    /// @param files the content of `ca.pem`, `key.pem` and `cert.pem`
+    private record Issued(X509Certificate certificate, Map<String, byte[]> files) {}
+
+    private Issued issue(Operator operator, Duration validity) {
+        OperatorCa ca = ClusterKeys.of(context).operatorCa();
         var pair = OperatorCa.newKeyPair();
         var issued = ca.client(pair.getPublic(), operator, validity);
         add(
@@ -73,9 +158,7 @@ public final class Operators {
         files.put("ca.pem", ascii(ca.rootPem()));
         files.put("key.pem", ascii(Pem.of(pair.getPrivate()).reveal()));
         files.put("cert.pem", ascii(issued.pem()));
-        var folder = new OperatorFolder(cluster, operator.name());
-        folder.write(files);
-        return new Made(folder.path(), folder.certificates());
+        return new Issued(issued.chain().getFirst(), files);
     }
 
     private static byte[] ascii(String text) {
@@ -116,8 +199,80 @@ public final class Operators {
         return own.stream().filter(each -> each.state(now).equals("valid")).toList();
     }
 
-    public void revoke(List<OperatorSummary> certificates) {
-        certificates.forEach(each -> changes.revokeOperator(each.serial()));
+    /// Whether machines may still let in an SSH key whose certificate was revoked.
+    public boolean hasKeysLeft() {
+        var keys = new AdminKeys(cluster);
+        Set<String> revoked = revoked();
+        return keys.all().stream().anyMatch(key -> revoked.contains(key.serial()))
+                || !keys.outdated(cluster.inventory().machines()).isEmpty();
+    }
+
+    private Set<String> revoked() {
+        return manager.operators().stream()
+                .filter(each -> each.revoked() != null)
+                .map(OperatorSummary::serial)
+                .collect(Collectors.toSet());
+    }
+
+    /// Revokes certificates, and takes the SSH keys of all revoked ones from the machines.
+    ///
+    /// @throws BeltException.PartlyFailed naming the machines that still have such a key
+    public void revoke(List<OperatorSummary> certificates) throws InterruptedException {
+        revokeSerials(certificates.stream().map(OperatorSummary::serial).toList());
+    }
+
+    /// Certificates come first, since the lease may have to be waited for; but this folder's own is needed until the end.
+    private void revokeSerials(List<String> serials) throws InterruptedException {
+        String own =
+                cluster.read("certs/cert.pem")
+                        .map(text -> serial(Pem.certificates(text).getFirst()))
+                        .orElse("");
+        serials.stream().filter(serial -> !serial.equals(own)).forEach(changes::revokeOperator);
+        try {
+            if (cluster.isShared()) {
+                takeKeys(serials);
+            }
+        } finally {
+            serials.stream().filter(own::equals).forEach(changes::revokeOperator);
+        }
+    }
+
+    private void takeKeys(List<String> serials) throws InterruptedException {
+        var keys = new AdminKeys(cluster);
+        var ended = new HashSet<>(revoked());
+        ended.addAll(serials);
+        if (keys.all().stream().noneMatch(key -> ended.contains(key.serial()))
+                && keys.outdated(cluster.inventory().machines()).isEmpty()) {
+            return;
+        }
+        try (ClusterLock lock = ClusterLock.takeToPlan(context, "operator revoke")) {
+            keys.remove(ended);
+            lock.keysDelivered();
+            Map<String, BeltException> failed =
+                    new KeyDelivery(context)
+                            .deliver(running(keys.outdated(cluster.inventory().machines())));
+            var byReason = new LinkedHashMap<String, List<String>>();
+            List<Machine> left = keys.outdated(cluster.inventory().machines());
+            for (Machine machine : left) {
+                BeltException why = failed.get(machine.name());
+                byReason.computeIfAbsent(
+                                why == null
+                                        ? "stopped: belt start takes the key from it"
+                                        : OutcomeSummary.reason(
+                                                new Outcome.Failed<>(machine.name(), why)),
+                                _ -> new ArrayList<>())
+                        .add(machine.name());
+            }
+            if (!left.isEmpty()) {
+                throw new BeltException.PartlyFailed(
+                                CoreProblem.NODES_FAILED,
+                                "the certificate is revoked, but its SSH key is still on "
+                                        + Words.count(left.size(), "machine"),
+                                byReason)
+                        .withDetail(
+                                "the same command tries again, as does every command that changes machines");
+            }
+        }
     }
 
     /// A certificate from its file.
@@ -126,7 +281,7 @@ public final class Operators {
     public X509Certificate read(Path file) {
         try {
             X509Certificate certificate = Pem.certificates(Files.readString(file)).getFirst();
-            certificate.verify(new ClusterKeys(cluster, clock).operatorCa().root().getPublicKey());
+            certificate.verify(ClusterKeys.of(context).operatorCa().root().getPublicKey());
             Operator.of(certificate);
             return certificate;
         } catch (IOException | GeneralSecurityException e) {
@@ -141,19 +296,19 @@ public final class Operators {
     /// a new one.
     ///
     /// @param user the name in a new one
-    public void revoke(X509Certificate certificate, String user) {
+    public void revoke(X509Certificate certificate, String user) throws InterruptedException {
         try {
             add(certificate, Operator.of(certificate));
         } catch (CertificateRejected e) {
             throw new BeltException.Bug("a certificate that was read is not an operator's", e);
         }
-        changes.revokeOperator(serial(certificate));
+        revokeSerials(List.of(serial(certificate)));
         boolean own =
                 cluster.read("certs/cert.pem")
                         .map(text -> Pem.certificates(text).getFirst())
                         .filter(certificate::equals)
                         .isPresent();
-        if (own) {
+        if (own && !cluster.isPersonal()) {
             new ClusterKeys(cluster, clock).renewClientCertificate(user);
         }
     }

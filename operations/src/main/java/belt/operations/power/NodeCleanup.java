@@ -9,6 +9,7 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
 import belt.operations.cluster.Nodes;
 import belt.operations.ssh.ClusterSsh;
+import belt.operations.ssh.KeyDelivery;
 import belt.operations.state.ClusterState;
 import belt.provider.Machine;
 import belt.provision.NodeRemover;
@@ -105,15 +106,13 @@ public record NodeCleanup(ClusterContext clusterContext, Progress progress) {
             plan.notes().forEach(note -> clusterContext.out().say(machine.name() + ": " + note));
             new StepRunner(BundleCarrier.upload())
                     .run(session, plan, _ -> {}, clusterContext.interrupts());
+            new KeyDelivery(clusterContext).clear(session);
         }
         return machine;
     }
 
     private boolean isOthers(HostFacts facts) {
-        String ours =
-                new ClusterKeys(clusterContext.cluster(), clusterContext.environment().clock())
-                        .operatorCa()
-                        .rootPem();
+        String ours = ClusterKeys.of(clusterContext).operatorCa().rootPem();
         return facts.content(NodePaths.TLS_CA)
                 .filter(pem -> !pem.strip().equals(ours.strip()))
                 .isPresent();

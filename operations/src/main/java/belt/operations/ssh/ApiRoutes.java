@@ -11,6 +11,7 @@ import belt.operations.invocation.Invocation;
 import belt.operations.state.ClusterState;
 import belt.provider.Machine;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -115,6 +116,16 @@ public final class ApiRoutes implements AutoCloseable {
                 Thread.currentThread().interrupt();
                 throw refused;
             }
+        }
+    }
+
+    /// A connection to a machine's socket, whatever its port does.
+    public Link socketOf(Machine machine) throws IOException {
+        try {
+            return socket(machine).connect(machine);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while logging in to " + machine.name());
         }
     }
 

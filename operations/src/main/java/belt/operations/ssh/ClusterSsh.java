@@ -2,6 +2,7 @@ package belt.operations.ssh;
 
 import belt.core.BeltException;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.LentKeys;
 import belt.operations.cluster.OperateProblem;
 import belt.operations.cluster.StoppedMachines;
 import belt.operations.invocation.Invocation;
@@ -81,6 +82,12 @@ public final class ClusterSsh {
         var identities = new ArrayList<SshIdentity>();
         if (Files.exists(cluster.sshKey())) {
             identities.add(new SshIdentity.KeyFile(cluster.sshKey(), null));
+        }
+        if (cluster.isPersonal() && !new AdminKeys(cluster).ownOpens(machines)) {
+            LentKeys.of(invocation, cluster)
+                    .find(LentKeys.SSH_KEY)
+                    .ifPresent(key ->
+                            identities.add(new SshIdentity.InMemory("the cluster's key", key)));
         }
         machines.stream()
                 .filter(machine -> !OwnServers.isOne(machine))

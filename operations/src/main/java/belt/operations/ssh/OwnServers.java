@@ -88,6 +88,7 @@ final class OwnServers implements Logins {
         if (Files.exists(cluster.sshKey())) {
             identities.add(SshIdentity.keyFile(cluster.sshKey()));
         }
+        others.stream().filter(SshIdentity.InMemory.class::isInstance).forEach(identities::add);
         SshHost.Keys keys =
                 (hop == null ? host(Objects.requireNonNull(machine), target) : hop).keys();
         keys.files().forEach(file -> identities.add(new SshIdentity.Candidate(file)));

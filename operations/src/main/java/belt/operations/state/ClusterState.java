@@ -5,14 +5,17 @@ import belt.provider.Machine;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The folder of one cluster, `.belt/<cluster>/`: where everything about it is, and reading and writing of the small
 /// files. Changes require the {@link #lock}.
@@ -24,6 +27,8 @@ public record ClusterState(Path folder, Access access) {
     private static final String OTHER_CONFIG = "config.yaml";
     private static final String NODES = "became-nodes";
     private static final String FAILED = "last-failed";
+    private static final String MADE_BY_UP = "made-by-up";
+    private static final String SHARED = "shared";
 
     static boolean isOne(Path folder) {
         return Files.isRegularFile(folder.resolve(CONFIG))
@@ -101,6 +106,69 @@ public record ClusterState(Path folder, Access access) {
         return StateLock.take(folder.resolve("lock"), command, clock.instant());
     }
 
+    /// Whether this is the folder of an operator who was given a certificate, and has none of the cluster's own keys.
+    public boolean isPersonal() {
+        return !Files.exists(folder.resolve("pki/ca-key.pem"))
+                && Files.exists(folder.resolve("certs/cert.pem"));
+    }
+
+    /// Whether the machines are known to be changed from other folders too.
+    public boolean isShared() {
+        return Files.exists(folder.resolve(SHARED)) || isPersonal();
+    }
+
+    /// Records that they are.
+    public void markShared() {
+        if (read(SHARED).isEmpty()) {
+            write(SHARED, "The machines of this cluster are changed from several folders.\n");
+        }
+    }
+
+    /// The ids of machines that `up` made, here or in another folder.
+    public Set<String> madeByUp(InstantSource clock) {
+        Set<String> ids = journal(clock).idsMadeBy("up");
+        read(MADE_BY_UP).orElse("").lines().forEach(ids::add);
+        return ids;
+    }
+
+    /// Writes down those that still exist, for folders that lack this one's history.
+    public void noteMadeByUp(InstantSource clock) {
+        Set<String> ids = madeByUp(clock);
+        String text =
+                inventory().machines().stream()
+                        .map(Machine::id)
+                        .filter(ids::contains)
+                        .map(id -> id + "\n")
+                        .collect(Collectors.joining());
+        if (!text.equals(read(MADE_BY_UP).orElse(""))) {
+            write(MADE_BY_UP, text);
+        }
+    }
+
+    /// The files in a folder below the cluster's and in its subfolders, by their paths from the cluster's folder.
+    public List<String> filesBelow(String below, int depth) {
+        Path top = folder.resolve(below);
+        if (!Files.isDirectory(top)) {
+            return List.of();
+        }
+        try (var entries = Files.list(top)) {
+            var found = new ArrayList<String>();
+            for (Path entry : entries.sorted().toList()) {
+                String name = folder.relativize(entry).toString();
+                if (Files.isRegularFile(entry)) {
+                    found.add(name);
+                } else if (depth > 1) {
+                    found.addAll(filesBelow(name, depth - 1));
+                }
+            }
+            return found;
+        } catch (NoSuchFileException _) {
+            return List.of();
+        } catch (IOException e) {
+            throw StateFiles.failed("cannot list", top, e);
+        }
+    }
+
     /// Pinned host keys.
     public Path knownHosts() {
         return folder.resolve("known_hosts");
@@ -155,7 +223,13 @@ public record ClusterState(Path folder, Access access) {
     public Path sshKeyOf(Machine machine) {
         Path own = imported(machine.name()).resolve("id_rsa");
         String named = machine.ssh().keyFile();
-        return Files.exists(own) ? own : named == null ? sshKey() : Path.of(named);
+        if (Files.exists(own)) {
+            return own;
+        }
+        // the record may name a file on another operator's computer
+        return named == null || isShared() && !Files.exists(Path.of(named))
+                ? sshKey()
+                : Path.of(named);
     }
 
     /// Records that a machine became a node.
@@ -215,6 +289,13 @@ public record ClusterState(Path folder, Access access) {
     /// Writes a file that others may read, atomically.
     public void write(String file, String text) {
         StateFiles.write(access, folder.resolve(file), text, StateFiles.PLAIN_FILE);
+    }
+
+    /// The same for a file whose folder may be missing.
+    public void writeBelow(String file, String text) {
+        StateFiles.makeFolder(
+                access, StateFiles.folderOf(folder.resolve(file)), StateFiles.PLAIN_FOLDER);
+        write(file, text);
     }
 
     /// Writes a file that only its owner may read, atomically; `file` may lie in {@link #pki} or {@link #certificates}.

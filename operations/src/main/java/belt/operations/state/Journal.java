@@ -16,10 +16,13 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// What was begun for a cluster and its results, one JSON object a line, written and fsynced *before* the outside world
 /// is touched, so that no machine that costs money is ever forgotten. Append-only, under the cluster's lock; a last
@@ -264,5 +267,75 @@ public final class Journal {
             }
         }
         return open;
+    }
+
+    /// The ids of the machines that the operations of a command made.
+    Set<String> idsMadeBy(String command) {
+        var runs = new HashSet<String>();
+        var ids = new HashSet<String>();
+        for (Entry entry : entries()) {
+            if (entry.event().equals(BEGIN) && command.equals(entry.details().get("command"))) {
+                runs.add(entry.operation());
+            } else if (runs.contains(entry.operation()) && entry.details().containsKey("id")) {
+                ids.add(entry.details().get("id"));
+            }
+        }
+        return ids;
+    }
+
+    /// The lines of the operations that can be resumed, as they are written, by operation.
+    public Map<String, List<String>> openLines() {
+        var lines = new LinkedHashMap<String, List<String>>();
+        var entries = new HashMap<String, List<Entry>>();
+        for (String line : wholeLines()) {
+            findEntry(line)
+                    .ifPresent(entry -> {
+                        lines.computeIfAbsent(entry.operation(), _ -> new ArrayList<>()).add(line);
+                        entries.computeIfAbsent(entry.operation(), _ -> new ArrayList<>())
+                                .add(entry);
+                    });
+        }
+        entries.forEach((operation, all) -> {
+            if (!isOpen(all)
+                    || all.stream()
+                            .anyMatch(
+                                    each -> each.event().equals(END) && each.subject().isEmpty())) {
+                lines.remove(operation);
+            }
+        });
+        return lines;
+    }
+
+    /// Replaces the lines of operations by those that another folder wrote.
+    ///
+    /// @param lines by operation; none for one that has ended there
+    public synchronized void replace(Map<String, List<String>> lines) {
+        var kept = new ArrayList<>(wholeLines());
+        kept.removeIf(line ->
+                findEntry(line).filter(entry -> lines.containsKey(entry.operation())).isPresent());
+        lines.values().forEach(kept::addAll);
+        if (kept.isEmpty()) {
+            StateFiles.delete(access, file);
+            return;
+        }
+        StateFiles.write(access, file, String.join("\n", kept) + "\n", StateFiles.PLAIN_FILE);
+        try {
+            retire();
+        } catch (IOException e) {
+            throw StateFiles.failed("cannot write", file, e);
+        }
+    }
+
+    private List<String> wholeLines() {
+        String text = StateFiles.read(file).orElse("");
+        return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+    }
+
+    private Optional<Entry> findEntry(String line) {
+        try {
+            return Optional.of(entry(line, file));
+        } catch (JsonReader.Malformed | IllegalArgumentException | DateTimeException _) {
+            return Optional.empty();
+        }
     }
 }

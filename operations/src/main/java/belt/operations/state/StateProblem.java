@@ -15,6 +15,11 @@ public enum StateProblem implements ProblemCode {
     NO_MACHINE("state.no-such-machine", "Run belt ls to see the machines"),
     NO_MATCH("state.nothing-selected", "Run belt ls to see what can be selected"),
     LOCKED("state.locked", "Wait until the other command ends, then run this one again"),
+    LEASED("state.leased", "Run the command again later, or give --timeout more time"),
+    LEASE_LOST("state.lease-lost", "Run the command again: it waits for its turn and continues"),
+    OUTDATED("state.outdated", "Run the command again: the folder is up to date now"),
+    NO_MIRROR(
+            "state.no-mirror", "Run belt ls --refresh in the folder in which the cluster was made"),
     FILES("state.files", "Look at the named file or folder: its owner, mode and free space"),
     CONFIG("state.bad-config", "Mend the line that the message names");
 

@@ -112,6 +112,15 @@ public record Workspace(Path folder, Access access) {
                         .withRemedy("belt use " + all.getFirst());
     }
 
+    /// As {@link #current}; empty where that fails.
+    public Optional<ClusterState> findCurrent(Optional<String> context) {
+        try {
+            return context.or(this::active).map(this::require);
+        } catch (BeltException _) {
+            return Optional.empty();
+        }
+    }
+
     /// The state that a new cluster would begin with: nothing is there yet, and nothing can be written.
     ///
     /// @throws BeltException.Conflict if there is one of this name
@@ -125,12 +134,19 @@ public record Workspace(Path folder, Access access) {
     /// @param defines its options
     /// @throws BeltException.Conflict if there is one of this name
     public ClusterState create(String cluster, String driver, Map<String, String> defines) {
+        ClusterState state = prepare(cluster);
+        state.save(new ClusterConfig(driver, defines));
+        return state;
+    }
+
+    /// Makes a folder that is a cluster's once its configuration is saved.
+    ///
+    /// @throws BeltException.Conflict if there is one of this name
+    public ClusterState prepare(String cluster) {
         Path path = requireFree(cluster);
         makeFolder();
         StateFiles.makeFolder(access, path, StateFiles.PLAIN_FOLDER);
-        var state = new ClusterState(path, access);
-        state.save(new ClusterConfig(driver, defines));
-        return state;
+        return new ClusterState(path, access);
     }
 
     private Path requireFree(String cluster) {

@@ -14,7 +14,6 @@ import belt.operations.cluster.HelloSource;
 import belt.operations.cluster.MachineLabels;
 import belt.operations.clusterfile.ClusterFile;
 import belt.operations.machine.MachineOperations;
-import belt.operations.state.Journal;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import belt.provision.image.HelloImage;
@@ -72,17 +71,7 @@ public final class StateReader {
         if (others.isEmpty()) {
             return Set.of();
         }
-        var runs = new HashSet<String>();
-        var ids = new HashSet<String>();
-        for (Journal.Entry entry :
-                clusterContext.cluster().journal(clusterContext.environment().clock()).entries()) {
-            if (entry.event().equals(Journal.BEGIN)
-                    && "up".equals(entry.details().get("command"))) {
-                runs.add(entry.operation());
-            } else if (runs.contains(entry.operation()) && entry.details().containsKey("id")) {
-                ids.add(entry.details().get("id"));
-            }
-        }
+        Set<String> ids = clusterContext.cluster().madeByUp(clusterContext.environment().clock());
         return others.stream()
                 .filter(machine ->
                         ids.contains(machine.id())

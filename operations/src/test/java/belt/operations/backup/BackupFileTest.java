@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
+import belt.core.Bytes;
 import belt.core.Secret;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,12 +20,15 @@ class BackupFileTest {
     private static final BackupFile.Summary SUMMARY =
             new BackupFile.Summary("demo", Instant.parse("2026-12-22T16:00:00Z"), 5, 2);
 
+    private static final Bytes FOLDER =
+            Bytes.of("xthe operators' keys".getBytes(StandardCharsets.UTF_8));
+
     @TempDir private Path folder;
 
     @Test
     void onlyThePassphraseOpensItAndChangesAreNoticed() throws Exception {
         Path file = folder.resolve("demo.backup");
-        BackupFile.write(file, SUMMARY, STATE, PASSPHRASE);
+        BackupFile.write(file, SUMMARY, STATE, FOLDER, PASSPHRASE);
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
@@ -33,8 +37,9 @@ class BackupFileTest {
         BackupFile backup = BackupFile.read(file);
         assertThat(backup.summary()).isEqualTo(SUMMARY);
         assertThat(backup.opensWith(Secret.of("wrong horse"))).isFalse();
+        assertThat(backup.folder(PASSPHRASE)).contains(FOLDER);
         assertThat(backup.state(PASSPHRASE)).isEqualTo(STATE);
-        assertThatThrownBy(() -> BackupFile.write(file, SUMMARY, STATE, PASSPHRASE))
+        assertThatThrownBy(() -> BackupFile.write(file, SUMMARY, STATE, FOLDER, PASSPHRASE))
                 .isInstanceOf(BeltException.Conflict.class);
 
         for (int at : new int[] {good.length - 1, "belt-backup 1\ncluster: ".length()}) {

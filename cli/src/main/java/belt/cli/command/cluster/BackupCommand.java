@@ -24,7 +24,7 @@ final class BackupCommand implements Command {
                 .example("belt cluster backup", "demo-20261222-160000.backup")
                 .example("belt cluster restore demo.backup node1", "node1 continues from a backup")
                 .note(
-                        "It holds nodes, services, networks, secrets, configs, tokens and the CA; not the volumes and images of nodes. The cluster continues working. The passphrase is asked for, or taken from where BELT_BACKUP_PASSPHRASE says: env:NAME, file:PATH, command:WORDS or keyring:NAME.");
+                        "It holds nodes, services, networks, secrets, configs, tokens, the CA, and the folder .belt with its keys; not the volumes and images of nodes. The cluster continues working. The passphrase is asked for, or taken from where BELT_BACKUP_PASSPHRASE says: env:NAME, file:PATH, command:WORDS or keyring:NAME.");
     }
 
     @Override

@@ -12,6 +12,7 @@ import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.machine.CreationOperations;
 import belt.operations.machine.MachineOperations;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.plan.PlannedChange;
 import belt.operations.state.StateProblem;
 import belt.provider.Machine;
@@ -81,7 +82,7 @@ final class ClusterRm implements Command {
     }
 
     private void remove(Call call, ClusterContext clusterContext) throws InterruptedException {
-        try (var _ = MachineOperations.lock(clusterContext, "cluster rm");
+        try (var _ = ClusterLock.take(clusterContext, "cluster rm");
                 Progress progress = call.progress("cluster rm")) {
             boolean used = !clusterContext.cluster().journal(call.io().clock()).entries().isEmpty();
             List<String> silent = new MachineOperations(clusterContext, progress).forgetCluster();

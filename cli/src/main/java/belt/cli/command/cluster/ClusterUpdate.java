@@ -6,7 +6,9 @@ import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.Providers;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.plan.PlannedChange;
 import belt.operations.state.ClusterConfig;
 import belt.operations.state.ClusterState;
@@ -54,7 +56,10 @@ final class ClusterUpdate implements Command {
         return Execution.of(call, diff)
                 .showing(call.out()::plan)
                 .run(() -> {
-                    try (var _ = cluster.lock("belt cluster update", call.io().clock())) {
+                    try (var _ =
+                            ClusterLock.take(
+                                    ClusterContext.of(call.invocation(), cluster),
+                                    "cluster update")) {
                         cluster.save(changed);
                     }
                 });

@@ -10,6 +10,7 @@ import belt.operations.api.NodeSelection;
 import belt.operations.backup.BackupFile;
 import belt.operations.backup.ClusterBackup;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.plan.PlannedChange;
 import belt.provider.Machine;
 import java.nio.file.Files;
@@ -61,6 +62,7 @@ final class RestoreCommand implements Command {
                 .run(() -> {
                     String id = backups.restore(backup, machine);
                     context.cluster().activate(machine.name());
+                    ClusterLock.replaceMirror(context, "cluster restore");
                     call.out().say(machine.name() + " is the active node now");
                     call.out()
                             .result(

@@ -2,17 +2,24 @@ package belt.cli.command.machine;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
+import belt.core.Words;
+import belt.operations.backup.BackupFile;
+import belt.operations.backup.ClusterBackup;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
 import belt.operations.cluster.ClusterSites;
 import belt.operations.cluster.OperateProblem;
 import belt.operations.cluster.Providers;
 import belt.operations.invocation.RequestProblem;
-import belt.operations.machine.MachineOperations;
+import belt.operations.mirror.ClusterLock;
+import belt.operations.mirror.FolderRefresh;
+import belt.operations.mirror.ManagerLogin;
+import belt.operations.mirror.MirroredFolder;
 import belt.operations.plan.PlannedChange;
 import belt.operations.ssh.ClusterSsh;
 import belt.operations.state.ClusterState;
@@ -21,14 +28,16 @@ import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import belt.provider.Selection;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// `belt adopt`: rebuilds an inventory from what the provider has.
+/// `belt adopt`: rebuilds a cluster's folder from its mirror, or an inventory from what the provider has.
 final class Adopt implements Command {
     private static final String TAG = "tag:";
+    private static final String BACKUP = "backup:";
 
     private final Opt<String> driver =
             Opt.text("-d, --driver", "PROVIDER")
@@ -46,15 +55,23 @@ final class Adopt implements Command {
         return Spec.of(
                         Spec.Group.MACHINES,
                         "adopt",
-                        "Adopt a cluster's machines from their tag at the provider")
-                .arguments("tag:NAME")
+                        "Rebuild a cluster's folder from a manager, a backup or the provider")
+                .arguments("SOURCE")
                 .options(driver, define, sshKey)
-                .example("belt adopt tag:prod --driver digitalocean", "after a lost laptop")
+                .example(
+                        "belt adopt root@203.0.113.7",
+                        "after a lost laptop: all of it, from a manager")
+                .example(
+                        "belt adopt backup:prod.backup",
+                        "the same from a file of belt cluster backup")
+                .example(
+                        "belt adopt tag:prod --driver digitalocean",
+                        "the machines alone, by their tag")
                 .example("belt adopt tag:prod --plan", "what would be taken up")
                 .note(
-                        "Only records are written here; nothing is done to the machines. What only the lost folder had cannot be read"
-                                + " from the provider: the SSH key comes by --ssh-key from a backup, or the agent holds one that"
-                                + " the machines let in; certificates are made anew over SSH by belt machine regenerate-certs.");
+                        "Only records are written here; nothing is done to the machines. A manager is USER@HOST[:PORT] or ssh://HOST, and"
+                                + " is logged in to as ssh would. A provider has no keys: after tag:NAME the SSH key comes by --ssh-key, or the agent holds one that"
+                                + " the machines let in, and belt machine regenerate-certs makes certificates anew.");
     }
 
     /// The argument's last part if it is valid as a name, else a placeholder.
@@ -65,10 +82,26 @@ final class Adopt implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        Optional<ManagerLogin> manager = ManagerLogin.find(call.argument(0));
+        if (manager.isPresent()) {
+            return rebuild(
+                    call,
+                    manager.get()
+                            .fetch(
+                                    call.invocation(),
+                                    call.find(sshKey)
+                                            .map(call.io().environment()::path)
+                                            .orElse(null)));
+        }
+        if (call.argument(0).startsWith(BACKUP)) {
+            Path file = call.io().environment().path(call.argument(0).substring(BACKUP.length()));
+            return rebuild(call, ClusterBackup.folderIn(call.invocation(), BackupFile.read(file)));
+        }
         if (!call.argument(0).startsWith(TAG) || call.argument(0).length() == TAG.length()) {
             throw new BeltException.InvalidInput(
                             RequestProblem.BAD_VALUE,
                             "'" + call.argument(0) + "' has not the form tag:NAME")
+                    .withDetail("a manager is USER@HOST, a backup is backup:FILE")
                     .withRemedy("belt adopt " + TAG + name(call.argument(0)));
         }
         String name = call.argument(0).substring(TAG.length());
@@ -100,13 +133,38 @@ final class Adopt implements Command {
         return Exit.DONE;
     }
 
+    private static int rebuild(Call call, MirroredFolder copy) throws InterruptedException {
+        call.workspace().planned(copy.name()); // refuses a cluster that is here
+        return Execution.of(
+                        call,
+                        PlannedChange.create(
+                                "cluster",
+                                copy.name(),
+                                Words.count(copy.machines().size(), "machine") + ", with its keys"))
+                .run(() -> {
+                    ClusterState cluster = copy.writeOwn(call.workspace(), call.io().clock());
+                    new ClusterKeys(cluster, call.io().clock())
+                            .ensureClientCertificate(System.getProperty("user.name", "operator"));
+                    FolderRefresh.run(call.invocation(), cluster); // a backup may be old
+                    call.out().list(MachineTable.view(cluster), cluster.inventory().machines());
+                    call.out()
+                            .next(
+                                    call.workspace()
+                                                    .active()
+                                                    .filter(cluster.name()::equals)
+                                                    .isPresent()
+                                            ? "belt node ls"
+                                            : "belt use " + cluster.name());
+                });
+    }
+
     /// @return whether records were written
     private static boolean adopt(
             Call call, ClusterContext clusterContext, String driver, Optional<String> keyFile)
             throws InterruptedException {
         String name = clusterContext.cluster().name();
         String from = driver.isEmpty() ? clusterContext.config().driver() : driver;
-        try (var _ = MachineOperations.lockToWrite(clusterContext, "adopt");
+        try (var _ = ClusterLock.takeToWrite(clusterContext, "adopt");
                 MachineProvider provider = clusterContext.open(from)) {
             List<Machine> seen = provider.list(Selection.cluster());
             var known = new LinkedHashMap<String, Machine>();

@@ -30,6 +30,7 @@ import belt.operations.machine.MachineOperations;
 import belt.operations.machine.MachineOrder;
 import belt.operations.machine.OnFailure;
 import belt.operations.machine.OperatorAddress;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.node.NodeBundles;
 import belt.operations.plan.PlannedChange;
 import belt.operations.power.Managers;
@@ -242,7 +243,7 @@ final class Create implements Command {
             AfterCreation.Policy policy)
             throws InterruptedException {
         try (var _ = call.interrupts().during("belt resume");
-                var _ = MachineOperations.lock(clusterContext, "create");
+                var _ = ClusterLock.takeToPlan(clusterContext, "create");
                 Progress progress = call.progress("create")) {
             var finishes = new Finishes(clusterContext, progress);
             Finish finish =

@@ -122,7 +122,7 @@ final class CreateOptions {
         if (bare) {
             labels.put(MachineLabels.BARE, "true");
         }
-        String key = new ClusterKeys(clusterContext.cluster(), call.io().clock()).sshPublicKey();
+        String key = ClusterKeys.of(clusterContext).sshPublicKey();
         List<String> regions = call.get(region);
         MachineSpec spec =
                 MachineSpec.of(call.argument(0), key)

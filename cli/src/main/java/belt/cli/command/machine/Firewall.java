@@ -20,6 +20,7 @@ import belt.operations.invocation.Risk;
 import belt.operations.machine.AddressRange;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OperatorAddress;
+import belt.operations.mirror.ClusterLock;
 import belt.provider.Capability;
 import belt.provider.MachineProvider;
 import belt.provider.PortRange;
@@ -149,7 +150,7 @@ final class Firewall implements Command {
                                     + part.type().name()
                                     + "?",
                             Risk.LOSE_ACCESS);
-            try (var _ = MachineOperations.lock(clusterContext, "firewall apply")) {
+            try (var _ = ClusterLock.take(clusterContext, "firewall apply")) {
                 part.firewall().apply(part.plan());
             }
         }
@@ -157,18 +158,20 @@ final class Firewall implements Command {
     }
 
     /// Rules between sites name the managers' addresses, which a start at the provider's console changes.
-    private void refreshAddresses(Call call, ClusterContext clusterContext) {
+    private void refreshAddresses(Call call, ClusterContext clusterContext)
+            throws InterruptedException {
         if (apply && call.access().writes() && new SiteRules(clusterContext).exist()) {
-            try (var _ = MachineOperations.lock(clusterContext, "firewall apply")) {
+            try (var _ = ClusterLock.takeToPlan(clusterContext, "firewall apply")) {
                 MachineOperations.refreshed(clusterContext, true);
             }
         }
     }
 
     private void remember(
-            Call call, ClusterContext clusterContext, ProviderType type, List<String> ranges) {
+            Call call, ClusterContext clusterContext, ProviderType type, List<String> ranges)
+            throws InterruptedException {
         if (call.values().given(adminCidr)) {
-            try (var _ = MachineOperations.lock(clusterContext, "firewall apply")) {
+            try (var _ = ClusterLock.take(clusterContext, "firewall apply")) {
                 new OperatorAddress(clusterContext).remember(type, ranges);
             }
         }

@@ -19,6 +19,7 @@ import belt.operations.invocation.Risk;
 import belt.operations.machine.CreationOperations;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.state.ClusterState;
 import belt.operations.state.NodeFacts;
 import belt.operations.state.Selector;
@@ -185,7 +186,7 @@ final class Gc implements Command {
                                 .add(orphan.machine()));
         var outcomes = new ArrayList<Outcome<Machine>>();
         try (var _ = call.interrupts().during("belt gc");
-                var _ = MachineOperations.lock(clusterContext, "gc");
+                var _ = ClusterLock.take(clusterContext, "gc");
                 Progress progress = call.progress("gc");
                 MachineProvider provider = clusterContext.open(name, progress)) {
             progress.expect(orphans.size());

@@ -10,6 +10,7 @@ import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.join.MachinesInProgress;
 import belt.operations.machine.MachineOperations;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.state.Journal;
 import belt.provider.Machine;
 import belt.provider.MachineState;
@@ -83,7 +84,7 @@ final class Ls implements Command {
 
     private static MachineOperations.Look refreshed(ClusterContext clusterContext)
             throws InterruptedException {
-        try (var _ = MachineOperations.lockToWrite(clusterContext, "ls --refresh")) {
+        try (var _ = ClusterLock.takeToWrite(clusterContext, "ls --refresh")) {
             return MachineOperations.look(clusterContext, true);
         }
     }

@@ -19,6 +19,7 @@ import belt.operations.machine.AfterCreation;
 import belt.operations.machine.CreationOperations;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.operation.ClusterOperation;
 import belt.operations.operation.OperationRecords;
 import belt.operations.power.InterruptedUpgrades;
@@ -77,7 +78,7 @@ final class Resume implements Command {
         }
         String word = undo ? "rollback" : "resume";
         try (var _ = call.interrupts().during("belt " + word);
-                var _ = MachineOperations.lock(clusterContext, word)) {
+                var _ = ClusterLock.takeToPlan(clusterContext, word)) {
             OpenCreations open = OpenCreations.of(clusterContext);
             open.warn(call);
             List<Creation> chosen = open.choose(call.arguments());

@@ -20,6 +20,7 @@ import belt.operations.join.MemberRemoval;
 import belt.operations.machine.HostRequirements;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.plan.PlannedChange;
 import belt.operations.power.Managers;
 import belt.operations.power.NodeCleanup;
@@ -72,7 +73,7 @@ final class Rm implements Command {
                     boolean whole = chosen.size() == all.size();
                     List<NodeSummary> nodes = confirmed(call, clusterContext, chosen, look);
                     try (var _ = call.interrupts().during(call.again());
-                            var _ = MachineOperations.lock(clusterContext, "rm");
+                            var _ = ClusterLock.take(clusterContext, "rm");
                             Progress progress = call.progress("rm")) {
                         progress.expect(chosen.size());
                         chosen.stream()

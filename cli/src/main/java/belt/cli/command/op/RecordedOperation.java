@@ -3,7 +3,7 @@ package belt.cli.command.op;
 import belt.cli.command.Call;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
-import belt.operations.machine.MachineOperations;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.operation.OperationRecorder;
 
 /// A change of many nodes that takes minutes. It can be interrupted between two steps, and everybody who looks at the
@@ -42,7 +42,7 @@ public final class RecordedOperation {
             OperationRecorder.Work work)
             throws InterruptedException {
         try (var _ = call.interrupts().during(again);
-                var _ = MachineOperations.lock(clusterContext, name);
+                var _ = ClusterLock.take(clusterContext, name);
                 Progress progress = call.progress(name)) {
             work.run(progress);
         }

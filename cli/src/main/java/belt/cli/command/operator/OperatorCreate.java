@@ -9,7 +9,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.BeltException;
 import belt.core.Words;
-import belt.operations.api.Apis;
+import belt.operations.cluster.ClusterContext;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.operator.Operators;
 import belt.operations.plan.PlannedChange;
@@ -41,7 +41,7 @@ final class OperatorCreate implements Command {
                         "it changes services, networks, secrets")
                 .note(
                         "Prints the folder to hand over: belt works in it, and DOCKER_CERT_PATH is its .belt/CLUSTER/certs. It"
-                                + " holds a private key. What each role may do: docs/reference/operators.md.");
+                                + " holds a private key, and for an admin an SSH key that the machines let in. What each role may do: docs/reference/operators.md.");
     }
 
     @Override
@@ -65,13 +65,8 @@ final class OperatorCreate implements Command {
                         PlannedChange.create(
                                 "operator", name, given + ", " + Words.count(valid, "day")))
                 .run(() -> {
-                    Apis apis = call.apis();
-                    var operators =
-                            new Operators(
-                                    call.cluster(),
-                                    apis,
-                                    apis.manager().client(),
-                                    call.io().clock());
+                    Operators operators =
+                            Operators.of(ClusterContext.of(call.invocation(), call.cluster()));
                     Operators.Made made =
                             operators.create(new Operator(name, given), Duration.ofDays(valid));
                     String folder = made.folder().toString();

@@ -10,7 +10,7 @@ import belt.cli.output.Result;
 import belt.client.OperatorSummary;
 import belt.core.BeltException;
 import belt.core.Words;
-import belt.operations.api.Apis;
+import belt.operations.cluster.ClusterContext;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.operator.Operators;
 import belt.operations.plan.PlannedChange;
@@ -38,7 +38,7 @@ final class OperatorRevoke implements Command {
                         "a copy that got into wrong hands")
                 .note(
                         "Nodes refuse it from the next request on, also on connections that are open. Nodes that are cut off"
-                                + " learn of it when they are back.");
+                                + " learn of it when they are back. An admin's SSH key is taken from every machine.");
     }
 
     @Override
@@ -48,9 +48,7 @@ final class OperatorRevoke implements Command {
             throw new BeltException.InvalidInput(
                     RequestProblem.BAD_VALUE, "give either an operator's name or --certificate");
         }
-        Apis apis = call.apis();
-        var operators =
-                new Operators(call.cluster(), apis, apis.manager().client(), call.io().clock());
+        Operators operators = Operators.of(ClusterContext.of(call.invocation(), call.cluster()));
         return file.isPresent()
                 ? revokeFile(call, operators, file.get())
                 : revoke(call, operators, call.argument(0));
@@ -59,7 +57,7 @@ final class OperatorRevoke implements Command {
     private static int revoke(Call call, Operators operators, String name)
             throws InterruptedException {
         List<OperatorSummary> valid = operators.valid(name);
-        if (valid.isEmpty()) {
+        if (valid.isEmpty() && !operators.hasKeysLeft()) {
             call.out().nothingToDo();
             return Exit.DONE;
         }
@@ -68,7 +66,9 @@ final class OperatorRevoke implements Command {
                         PlannedChange.remove(
                                 "operator",
                                 name,
-                                "revoke " + Words.count(valid.size(), "certificate")))
+                                valid.isEmpty()
+                                        ? "take revoked SSH keys from the machines"
+                                        : "revoke " + Words.count(valid.size(), "certificate")))
                 .run(() -> {
                     operators.revoke(valid);
                     call.out().result(Result.of("operator", name, "revoked"), name);

@@ -14,6 +14,7 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.PoolRequest;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.join.Joiner;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.List;
@@ -90,6 +91,7 @@ final class Init implements Command {
                     if (clusterContext.cluster().activeHost().isEmpty()) {
                         clusterContext.cluster().activate(machine.name());
                     }
+                    ClusterLock.publish(clusterContext, "init");
                     call.out()
                             .result(
                                     Result.of("node", machine.name(), "initialized").with("id", id),

@@ -12,8 +12,8 @@ import belt.operations.Progress;
 import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.invocation.RequestProblem;
-import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.plan.PlannedChange;
 import belt.operations.tune.TunedNode;
 import belt.operations.tune.Tuning;
@@ -116,7 +116,7 @@ final class Tune implements Command {
                                 call.find(nodes).map(n -> "--nodes " + n).stream()
                                         .toArray(String[]::new));
         try (var _ = call.interrupts().during(again);
-                var _ = MachineOperations.lock(clusterContext, "tune");
+                var _ = ClusterLock.take(clusterContext, "tune");
                 Progress progress = call.progress("tune")) {
             progress.expect(machines.size());
             return back ? tuning.revert(machines, progress) : tuning.apply(machines, progress);

@@ -14,6 +14,7 @@ import belt.operations.invocation.Risk;
 import belt.operations.machine.HostRequirements;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.PackageRecord;
+import belt.operations.mirror.FolderRefresh;
 import belt.operations.state.Workspace;
 import belt.operations.up.ClusterChanges;
 import belt.operations.up.CurrentState;
@@ -47,6 +48,7 @@ final class Down implements Command {
             call.out().nothingToDo();
             return Exit.DONE;
         }
+        FolderRefresh.run(call.invocation(), workspace.require(file.name()));
         ClusterContext clusterContext =
                 ClusterContext.of(call.invocation(), workspace.require(file.name()));
         List<Machine> machines = MachineOperations.refreshed(clusterContext, false);

@@ -17,7 +17,8 @@ import belt.operations.invocation.Risk;
 import belt.operations.invocation.Risks;
 import belt.operations.machine.Cost;
 import belt.operations.machine.HostRequirements;
-import belt.operations.machine.MachineOperations;
+import belt.operations.mirror.ClusterLock;
+import belt.operations.mirror.FolderRefresh;
 import belt.operations.node.NodeBundles;
 import belt.operations.operation.OperationRecorder;
 import belt.operations.plan.PlannedChange;
@@ -32,6 +33,7 @@ import belt.operations.up.CurrentState;
 import belt.operations.up.Feasibility;
 import belt.operations.up.FileSites;
 import belt.operations.up.GroupsPart;
+import belt.operations.up.NamesakeCheck;
 import belt.operations.up.ReplacedNodes;
 import belt.operations.up.UnmanagedObjects;
 import belt.operations.up.UpRisks;
@@ -89,6 +91,9 @@ final class Up implements Command {
         boolean fresh = !call.workspace().clusters().contains(file.name());
         if (fresh) {
             Feasibility.check(file.largest(), CurrentState.NOTHING); // before anything is made
+            NamesakeCheck.check(call.invocation(), file);
+        } else {
+            FolderRefresh.run(call.invocation(), existing(call, file));
         }
         Execution execution =
                 call.planning()
@@ -113,7 +118,7 @@ final class Up implements Command {
                     ClusterContext.of(
                             call.invocation(), fresh ? begin(call, file) : existing(call, file));
             try (var _ = call.interrupts().during(call.again());
-                    var lock = MachineOperations.lock(clusterContext, FileArgument.holder(call))) {
+                    var lock = ClusterLock.takeToPlan(clusterContext, FileArgument.holder(call))) {
                 ClusterFile sized =
                         fresh ? file.sized(Set.of()) : GroupsPart.sized(file, clusterContext, true);
                 return run(call, sized, compose, clusterContext, needs, fresh, lock::close);

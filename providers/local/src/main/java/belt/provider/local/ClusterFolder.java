@@ -15,8 +15,27 @@ import java.util.stream.Stream;
 ///
 /// @param folder the folder itself
 record ClusterFolder(Path folder) {
+    /// A folder without machines of its own may name another operator's on this host in its file `local-folder`: all machines of a cluster are
+    /// kept in one place.
     static ClusterFolder of(Path stateDir) {
-        return new ClusterFolder(stateDir.toAbsolutePath().normalize().resolve(LocalType.NAME));
+        Path own = stateDir.toAbsolutePath().normalize().resolve(LocalType.NAME);
+        Path pointer = stateDir.resolve("local-folder");
+        if (Files.isDirectory(own) || !Files.exists(pointer)) {
+            return new ClusterFolder(own);
+        }
+        try {
+            Path named = Path.of(Files.readString(pointer).strip());
+            // the folder is removed with its last machine, so it must be one of this kind
+            boolean fits =
+                    named.isAbsolute()
+                            && named.endsWith(
+                                    own.subpath(own.getNameCount() - 2, own.getNameCount()))
+                            && Files.isDirectory(named.resolve("machines"));
+            return new ClusterFolder(fits ? named : own);
+        } catch (IOException e) {
+            throw new BeltException.OperationFailed(
+                    ProviderProblem.RECORD, pointer + " cannot be read", e);
+        }
     }
 
     Path recordFile(String name) {

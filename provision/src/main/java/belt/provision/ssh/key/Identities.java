@@ -48,6 +48,8 @@ public final class Identities {
                         loaded.agents.add(new Agent(agent(socket), named));
                 case SshIdentity.KeyFile(Path file, var passphrase) ->
                         loaded.addFile(file, passphrase, passphrases);
+                case SshIdentity.InMemory(String name, Secret key) ->
+                        loaded.open.add(KeyFiles.identity(name, key));
                 case SshIdentity.Candidate(Path file) -> loaded.addCandidate(file, passphrases);
             }
         }

@@ -46,6 +46,17 @@ public final class KeyFiles {
         }
     }
 
+    /// The same for the content of a key file without a passphrase.
+    static Identity identity(String name, Secret key) {
+        var jsch = new JSch();
+        try {
+            jsch.addIdentity(name, bytes(key), null, null);
+            return jsch.getIdentityRepository().getIdentities().getFirst();
+        } catch (JSchException e) {
+            throw unusable(Path.of(name), e);
+        }
+    }
+
     /// The part offered to a server before the private key is needed: the certificate, else the public key. Read from
     /// beside the private key or, in OpenSSH's own form, from its file.
     public static Optional<SshPublicKey> offered(Path file) {

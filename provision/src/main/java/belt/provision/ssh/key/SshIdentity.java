@@ -12,6 +12,12 @@ public sealed interface SshIdentity {
     /// @param passphrase decrypts the key; null if it has none, or is to be asked for
     record KeyFile(Path file, @Nullable Secret passphrase) implements SshIdentity {}
 
+    /// A private key that is in no file.
+    ///
+    /// @param name for messages
+    /// @param key in OpenSSH's form, without a passphrase
+    record InMemory(String name, Secret key) implements SshIdentity {}
+
     /// An optional key, like those that ssh(1) tries by default: skipped if the file is missing or of an unsupported
     /// format. With only the public part in the file or beside it (`.pub`), an agent must hold the private one.
     record Candidate(Path file) implements SshIdentity {}

@@ -18,6 +18,7 @@ import belt.operations.machine.Cost;
 import belt.operations.machine.HostRequirements;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.node.NodeBundles;
 import belt.operations.node.NodeProvisioning;
 import belt.operations.plan.PlannedChange;
@@ -190,9 +191,7 @@ final class Create implements Command {
             if (call.access().writes()) {
                 needs.ensurePackages(call.invocation());
             }
-            String key =
-                    new ClusterKeys(order.clusterContext().cluster(), call.io().clock())
-                            .sshPublicKey();
+            String key = ClusterKeys.of(order.clusterContext()).sshPublicKey();
             try (MachineProvider open =
                     order.clusterContext().open(order.type().name(), order.options())) {
                 open.check();
@@ -269,7 +268,7 @@ final class Create implements Command {
         String name = order.name();
         call.out().line("Creating machine...");
         try (var _ = call.interrupts().during("belt machine provision " + name);
-                var _ = MachineOperations.lock(clusterContext, "machine create");
+                var _ = ClusterLock.takeToPlan(clusterContext, "machine create");
                 Progress progress = call.progress("create")) {
             progress.expect(1);
             var outcomes =

@@ -16,6 +16,7 @@ import belt.operations.cluster.Nodes;
 import belt.operations.cluster.Providers;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.plan.PlannedChange;
 import belt.operations.power.Managers;
 import belt.operations.power.Outage;
@@ -123,7 +124,7 @@ final class Power implements Command {
             throws InterruptedException {
         Managers managers = managers(call, clusterContext, machines);
         try (var _ = call.interrupts().during(call.again());
-                var _ = MachineOperations.lock(clusterContext, "machine " + change.word());
+                var _ = ClusterLock.take(clusterContext, "machine " + change.word());
                 Progress progress = call.progress(change.word())) {
             progress.expect(machines.size());
             if (change.up()

@@ -9,8 +9,8 @@ import belt.cli.command.upgrade.Repair;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
-import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.node.EngineMove;
 import belt.operations.node.NodeProvisioning;
 import belt.operations.plan.PlannedChange;
@@ -90,7 +90,7 @@ final class Provision implements Command {
                     }
                     String verb = certificates ? "regenerate-certs" : "provision";
                     try (var _ = call.interrupts().during(call.again());
-                            var _ = MachineOperations.lock(clusterContext, "machine " + verb);
+                            var _ = ClusterLock.take(clusterContext, "machine " + verb);
                             Progress progress = call.progress(verb)) {
                         progress.expect(machines.size());
                         var work = new NodeProvisioning(clusterContext, progress);

@@ -8,6 +8,7 @@ import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.plan.PlannedChange;
 import belt.operations.power.PackageUpgrades;
 import belt.operations.ssh.ClusterSsh;
@@ -41,7 +42,7 @@ final class Upgrade implements Command {
                                         "machine", machine.name(), "upgrade the engine"))
                 .run(() -> {
                     try (var scope = call.interrupts().during(again);
-                            var _ = MachineOperations.lock(clusterContext, "machine upgrade");
+                            var _ = ClusterLock.take(clusterContext, "machine upgrade");
                             Progress progress = call.progress("upgrade")) {
                         for (Machine machine : machines) {
                             scope.check();

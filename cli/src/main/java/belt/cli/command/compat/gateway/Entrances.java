@@ -49,7 +49,7 @@ final class Entrances {
                     .withRemedy("belt manage -H tcp://127.0.0.1:3375");
         }
         var clock = call.io().clock();
-        OperatorCa ca = new ClusterKeys(call.cluster(), clock).operatorCa();
+        OperatorCa ca = ClusterKeys.of(call.invocation(), call.cluster()).operatorCa();
         var pair = OperatorCa.newKeyPair();
         var issued = ca.server(pair.getPublic(), "belt-manage", names(host));
         Credentials credentials = Credentials.of(issued.pem(), Pem.of(pair.getPrivate()));

@@ -11,7 +11,7 @@ import belt.operations.compat.migration.ImportReport;
 import belt.operations.compat.migration.MachineImport;
 import belt.operations.compat.migration.MachineStore;
 import belt.operations.compat.migration.OldBelt;
-import belt.operations.machine.MachineOperations;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.state.Workspace;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +73,7 @@ final class ImportBelt implements Command {
             throws InterruptedException {
         Path store = cluster.folder().resolve("machine");
         if (Files.isDirectory(store.resolve("machines"))) {
-            try (var _ = MachineOperations.lockToWrite(clusterContext, "import belt")) {
+            try (var _ = ClusterLock.takeToWrite(clusterContext, "import belt")) {
                 new MachineImport(clusterContext, importReport).take(MachineStore.open(store));
             }
         }

@@ -9,7 +9,7 @@ import belt.operations.compat.migration.ImportReport;
 import belt.operations.compat.migration.MachineConfig;
 import belt.operations.compat.migration.MachineImport;
 import belt.operations.compat.migration.MachineStore;
-import belt.operations.machine.MachineOperations;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.plan.PlannedChange;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class ImportDockerMachine implements Command {
                     ClusterContext clusterContext =
                             ClusterContext.of(call.invocation(), ImportTarget.of(call));
                     var importReport = new ImportReport();
-                    try (var _ = MachineOperations.lock(clusterContext, "import docker-machine")) {
+                    try (var _ = ClusterLock.take(clusterContext, "import docker-machine")) {
                         new MachineImport(clusterContext, importReport).take(store);
                     }
                     int exit = ImportTable.print(call, importReport);

@@ -10,7 +10,7 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.compat.discovery.HostPort;
 import belt.operations.compat.migration.ImportReport;
 import belt.operations.compat.migration.SwarmImport;
-import belt.operations.machine.MachineOperations;
+import belt.operations.mirror.ClusterLock;
 import belt.operations.plan.PlannedChange;
 import java.util.List;
 
@@ -55,7 +55,7 @@ final class ImportSwarm implements Command {
                     ClusterContext clusterContext =
                             ClusterContext.of(call.invocation(), ImportTarget.of(call));
                     var report = new ImportReport();
-                    try (var _ = MachineOperations.lock(clusterContext, "import swarm")) {
+                    try (var _ = ClusterLock.take(clusterContext, "import swarm")) {
                         new SwarmImport(clusterContext, report).take(engines, call.get(user));
                     }
                     int exit = ImportTable.print(call, report);

@@ -1,0 +1,114 @@
+package belt.operations.up;
+
+import belt.core.BeltException;
+import belt.core.NaturalOrder;
+import belt.core.ShellWords;
+import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.OperateProblem;
+import belt.operations.cluster.Providers;
+import belt.operations.clusterfile.ClusterFile;
+import belt.operations.invocation.Invocation;
+import belt.operations.invocation.Risks;
+import belt.operations.state.ClusterConfig;
+import belt.provider.Capability;
+import belt.provider.IpAddress;
+import belt.provider.Machine;
+import belt.provider.MachineProvider;
+import belt.provider.Selection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Keeps `up` from making a cluster a second time, in a folder that does not know the first one.
+public final class NamesakeCheck {
+    private static final int SSH_PORT = 22;
+
+    private NamesakeCheck() {}
+
+    /// Asks those providers of the file that keep tags. A plan does without one that cannot be asked.
+    ///
+    /// @throws BeltException.Conflict if one has machines of a cluster of the file's name
+    public static void check(Invocation invocation, ClusterFile file) throws InterruptedException {
+        var asked = new HashSet<List<Object>>();
+        for (ClusterFile.Machines group : file.machines()) {
+            if (!Providers.require(group.provider(), invocation.environment()).can(Capability.TAGS)
+                    || !asked.add(List.of(group.provider(), group.options()))) {
+                continue;
+            }
+            List<Machine> found = list(invocation, file.name(), group);
+            if (!found.isEmpty()) {
+                throw refusal(file, group.provider(), found);
+            }
+        }
+    }
+
+    private static List<Machine> list(
+            Invocation invocation, String name, ClusterFile.Machines group)
+            throws InterruptedException {
+        var context =
+                new ClusterContext(
+                        invocation,
+                        invocation.workspace().planned(name),
+                        new ClusterConfig(group.provider(), Map.of()));
+        try (MachineProvider provider = context.open(group.provider(), group.options())) {
+            return provider.list(Selection.cluster()).stream()
+                    .filter(machine -> machine.cluster().equals(name))
+                    .toList();
+        } catch (BeltException.MissingCredentials | BeltException.Unreachable e) {
+            if (!invocation.planning()) {
+                throw e;
+            }
+            invocation
+                    .out()
+                    .warn(
+                            group.provider()
+                                    + " could not be asked whether it has a cluster "
+                                    + name
+                                    + " already: "
+                                    + e.getMessage());
+            return List.of();
+        }
+    }
+
+    private static BeltException refusal(ClusterFile file, String provider, List<Machine> found) {
+        Set<String> managers =
+                file.machines().stream()
+                        .filter(ClusterFile.Machines::manager)
+                        .flatMap(group -> group.names().stream())
+                        .collect(Collectors.toSet());
+        String source =
+                found.stream()
+                        .filter(each ->
+                                managers.contains(each.name()) && !each.addresses().isEmpty())
+                        .findFirst()
+                        .map(each ->
+                                each.ssh().user()
+                                        + "@"
+                                        + (each.ssh().port() == SSH_PORT
+                                                        && !each.addresses()
+                                                                .getFirst()
+                                                                .contains(":")
+                                                ? each.addresses().getFirst()
+                                                : IpAddress.withPort(
+                                                        each.addresses().getFirst(),
+                                                        each.ssh().port())))
+                        .orElse("tag:" + file.name() + " --driver " + provider);
+        return new BeltException.Conflict(
+                        OperateProblem.NAMESAKE,
+                        provider
+                                + " has a cluster named "
+                                + file.name()
+                                + " already, with "
+                                + Risks.named(
+                                        found.stream()
+                                                .map(Machine::name)
+                                                .sorted(NaturalOrder.INSTANCE)
+                                                .toList())
+                                + ", and this folder does not know it")
+                .withDetail(
+                        "rebuild its folder from a manager or a backup, or give the new cluster another name")
+                .withRemedy("belt adopt " + ShellWords.join(List.of(source.split(" ", -1))));
+    }
+}
