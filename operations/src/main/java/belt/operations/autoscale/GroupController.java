@@ -1,5 +1,8 @@
 package belt.operations.autoscale;
 
+import belt.operations.mirror.FolderRefresh;
+import belt.operations.mirror.ClusterLock;
+
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.operations.Progress;
@@ -51,6 +54,7 @@ public final class GroupController {
             while (Files.isDirectory(context.cluster().folder())) {
                 context.interrupts().check();
                 long begun = System.nanoTime();
+FolderRefresh.run(context, context.cluster());
                 if (!tryRound()) {
                     Duration pause =
                             Duration.ofNanos(
@@ -86,7 +90,7 @@ public final class GroupController {
         if (findNext(look(false)).isEmpty() && (resumed || findInterrupted().isEmpty())) {
             return false;
         }
-        try (var _ = MachineOperations.lock(context, "cluster autoscale")) {
+        try (var _ = ClusterLock.takeToPlan(context, "cluster autoscale")) {
             Optional<Group> interrupted = findInterrupted();
             if (interrupted.isPresent()) {
                 var changes = new GroupChanges(context, progress);

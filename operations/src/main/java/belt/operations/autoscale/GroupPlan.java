@@ -54,9 +54,7 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                     names(present.that(each -> each.state() == Member.State.RETIRING)),
                     "");
             if (now.settled()) {
-                removeDead();
-                add();
-                removeIdle();
+                removeDead(); present.price().ifPresent(this::add); removeIdle();
             }
         }
 
@@ -90,7 +88,7 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                     .sum();
         }
 
-        private void add() {
+        private void add(Cost one) {
             Group group = present.group();
             int counted = present.that(Member::counts).size();
             boolean lacks = group.min() - counted >= present.need().machines();
@@ -107,7 +105,7 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                                 + now.rules().budget()
                                 + (cost(present, 1).price() == null
                                         ? ", and a provider does not tell its price"
-                                        : ", and one costs " + present.price().price()));
+                                        : ", and one costs " + one.price()));
             }
             Set<String> taken = Set.copyOf(names(present.members()));
             step(
@@ -149,7 +147,7 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                                                         && step.group().pattern().equals(pattern))
                                         .mapToInt(step -> step.names().size())
                                         .sum();
-                Price price = each.price().price();
+                Price price = each.price().map(Cost::price).orElse(null);
                 if (count > 0) {
                     sum = sum.plus(new Cost(price == null ? null : price.times(count)));
                 }

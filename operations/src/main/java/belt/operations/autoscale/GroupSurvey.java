@@ -127,7 +127,7 @@ final class GroupSurvey {
                                             judge.member(name, nodes.get(name), byName.get(name)))
                                     .toList(),
                             need,
-                            offer.map(Offers.Offer::price).orElse(new Cost(null))));
+                            offer.map(Offers.Offer::price)));
         }
         if (seeksSpare) {
             spareSought = now;

@@ -1,5 +1,7 @@
 package belt.operations.autoscale;
 
+import java.util.Optional;
+
 import belt.operations.clusterfile.Group;
 import belt.operations.clusterfile.GroupRules;
 import belt.operations.machine.Cost;
@@ -21,8 +23,8 @@ record Situation(
         boolean settled,
         int replaced) {
     /// @param need what waiting tasks would use
-    /// @param price of one machine
-    record OfGroup(Group group, List<Member> members, Room.Need need, Cost price) {
+    /// @param price of one machine; empty until its provider has answered
+    record OfGroup(Group group, List<Member> members, Room.Need need, Optional<Cost> price) {
         List<Member> that(Predicate<Member> which) {
             return members.stream().filter(which).toList();
         }

@@ -35,6 +35,8 @@ public final class ClusterLock implements AutoCloseable {
     /// Whether machines with outdated keys are still to be tried.
     private boolean delivers = true;
 
+private boolean closed;
+
     private ClusterLock(ClusterContext context, StateLock local, @Nullable Lease lease) {
         this.context = context;
         this.local = local;
@@ -194,6 +196,10 @@ public final class ClusterLock implements AutoCloseable {
     /// @throws BeltException.Conflict if the work was cut short because the lease was lost
     @Override
     public void close() {
+if (closed) {
+return;
+}
+closed = true;
         try (local) {
             if (lease == null) {
                 return;

@@ -35,13 +35,13 @@ import java.util.stream.Stream;
 final class ControllerService {
     private static final String SECRET_PREFIX = GroupLabels.SERVICE + "-";
 
-    /// Its folder has the cluster's keys, so it is in memory.
+    /// Its folder has the cluster's keys, so it is in memory that only the task sees. A new task gets it from the mirror.
     private static final String SCRIPT =
             """
             set -eu; umask 077
             while IFS= read -r line; do export "$line"; done </run/secrets/accounts
-            export HOME=/run/belt/autoscale %s="$BELT_NODE_ADDRESS"
-            mkdir -p "$HOME"; cd "$HOME"
+            export HOME=/run/belt/autoscale %s=127.0.0.1
+            mkdir -p "$HOME"; mount -t tmpfs -o mode=700 tmpfs "$HOME"; cd "$HOME"
             exec "$0" cluster autoscale
             """
                     .formatted(GroupLabels.OWN_NODE);
@@ -128,7 +128,8 @@ final class ControllerService {
 
     void install(List<Machine> managers, ClusterChanges changes, Progress progress)
             throws InterruptedException {
-        program.install(managers, progress);
+        context.cluster().markShared();
+program.install(managers, progress);
         for (Machine machine : managers) {
             changes.nodes()
                     .changeLabels(

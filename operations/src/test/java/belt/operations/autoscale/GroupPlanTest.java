@@ -1,5 +1,7 @@
 package belt.operations.autoscale;
 
+import java.util.Optional;
+
 import static belt.operations.autoscale.Member.State.DEAD;
 import static belt.operations.autoscale.Member.State.IDLE;
 import static belt.operations.autoscale.Member.State.SERVING;
@@ -48,8 +50,7 @@ class GroupPlanTest {
                                 new Situation.OfGroup(
                                         rules.groups().getFirst(),
                                         List.of(members),
-                                        wanted,
-                                        Cost.NONE)),
+                                        wanted, Optional.of(Cost.NONE))),
                         20,
                         List.of(),
                         true,
@@ -187,8 +188,7 @@ class GroupPlanTest {
                     new Situation.OfGroup(
                             group,
                             members,
-                            need == 0 ? Room.Need.NONE : new Room.Need(need, need, List.of("web")),
-                            SIX_A_MONTH));
+                            need == 0 ? Room.Need.NONE : new Room.Need(need, need, List.of("web")), Optional.of(SIX_A_MONTH)));
         }
         List<String> down =
                 groups.stream()

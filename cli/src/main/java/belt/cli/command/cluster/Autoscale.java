@@ -1,5 +1,8 @@
 package belt.cli.command.cluster;
 
+import belt.core.group.GroupLabels;
+import belt.operations.mirror.OwnNodeFolder;
+
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
@@ -32,7 +35,10 @@ final class Autoscale implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        ClusterContext context = ClusterContext.of(call.invocation(), call.cluster());
+        if (call.io().variable(GroupLabels.OWN_NODE).isPresent() && call.workspace().clusters().isEmpty()) {
+OwnNodeFolder.fill(call.invocation());
+}
+ClusterContext context = ClusterContext.of(call.invocation(), call.cluster());
         GroupRules rules =
                 GroupRules.in(call.apis().manager().client().cluster().textMap("Spec", "Labels"));
         if (rules.groups().isEmpty()) {

@@ -1,0 +1,40 @@
+package belt.operations.mirror;
+
+import belt.client.link.UnixLink;
+import belt.client.link.Patience;
+import belt.core.group.GroupLabels;
+import belt.operations.invocation.Invocation;
+import java.time.Duration;
+import belt.core.RandomId;
+import belt.client.ClusterClient;
+import java.nio.file.Path;
+import belt.operations.cluster.ClusterKeys;
+import belt.provision.system.NodePaths;
+import belt.operations.state.ClusterState;
+import java.time.InstantSource;
+
+import belt.client.Credentials;
+
+/// Makes a cluster's folder for a belt that runs as root on one of its managers.
+public final class OwnNodeFolder {
+    private OwnNodeFolder() {}
+
+    /// @throws BeltException.NotFound if the cluster has no mirror
+    public static void fill(Invocation invocation) {
+        InstantSource clock = invocation.environment().clock();
+        // the socket asks for no certificate, but a client has one
+        ClusterState scratch = invocation.workspace().prepare("scratch-" + RandomId.next());
+        MirroredFolder mirrored;
+        try {
+            new ClusterKeys(scratch, clock).ensureClientCertificate("nobody");
+            Duration timeout = invocation.limits().timeout();
+            try (var client = ClusterClient.of(Credentials.read(scratch.certificates()), "localhost", ClusterClient.PORT,
+                    _ -> UnixLink.open(Path.of(NodePaths.SOCKET)), Patience.of(timeout, timeout), "")) {
+                mirrored = MirroredFolder.fetch(client);
+            }
+        } finally {
+            scratch.remove();
+        }
+        new ClusterKeys(mirrored.writeOwn(invocation.workspace(), clock), clock).ensureClientCertificate(GroupLabels.SERVICE);
+    }
+}
