@@ -135,6 +135,8 @@ class ArchitectureTest extends ArchitectureContract {
                     "ping",
                     "info",
                     "hasImage",
+                    "usage",
+                    "scaling",
                     "images",
                     "version",
                     "node",

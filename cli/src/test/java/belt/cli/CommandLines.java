@@ -80,6 +80,7 @@ final class CommandLines {
                     node inspect node1
                     service ls
                     why web
+                    top
                     doctor node1
                     net explain web
                     monitor status

@@ -125,6 +125,11 @@ public final class CannedApi implements AutoCloseable {
                 """
                 {"Moves":[{"TaskID":"t1","Service":"web","Slot":1,"From":"node1","To":"node2"}],"Fixed":{}}\
                 """);
+        answers.put(
+                "/belt/v1/usage",
+                """
+                [{"Name":"web","Running":2,"Measured":1,"NanoCPUs":250000000,"MemoryBytes":1048576,"Min":1,"Max":4}]\
+                """);
         answers.put("/events", "");
         String spec = WEB.substring(WEB.indexOf("\"Spec\":") + 7, WEB.indexOf(",\"PreviousSpec\""));
         answers.put(

@@ -9,6 +9,7 @@ import belt.agent.session.Session;
 import belt.agent.session.SessionHost;
 import belt.agent.task.Executor;
 import belt.agent.task.LocalNode;
+import belt.agent.task.RunningTask;
 import belt.agent.task.TaskFiles;
 import belt.agent.task.TaskTable;
 import belt.agent.timer.Timer;
@@ -133,6 +134,11 @@ public final class Agent implements AutoCloseable {
     /// Stops and forgets all tasks: the node leaves the cluster.
     public void forgetTasks() {
         tasks.apply(new Assignments(true, List.of(), List.of(), List.of()));
+    }
+
+    /// The tasks that run now.
+    public List<RunningTask> running() {
+        return tasks.running();
     }
 
     /// The number of tasks on this node.

@@ -19,6 +19,7 @@ import belt.model.ServiceSpec;
 import belt.model.TaskId;
 import belt.model.TaskState;
 import belt.model.TaskStatus;
+import belt.model.Usage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -669,4 +670,26 @@ public sealed interface Message {
 
     /// To a node with an image: what it sent has another digest.
     record BlobDamaged(String digest) implements Message, ImageMessage.ToHolder {}
+
+    // ---- what tasks use ----
+
+    /// ↓ Measure the running tasks of these services, and answer when that is done.
+    ///
+    /// @param window how long to measure
+    /// @param minAge tasks that have run for less are left out
+    /// @param byTask whether to report each task, and not the sum for each service
+    record MeasureUsage(
+            long number, List<ServiceId> services, Duration window, Duration minAge, boolean byTask)
+            implements Message {
+        public MeasureUsage {
+            services = List.copyOf(services);
+        }
+    }
+
+    /// ↑ The answer to {@link MeasureUsage}.
+    record UsageReport(long number, List<Usage> usages) implements Message {
+        public UsageReport {
+            usages = List.copyOf(usages);
+        }
+    }
 }

@@ -7,6 +7,8 @@ import belt.client.link.Route;
 import belt.client.link.Upload;
 import belt.client.mirror.LeaseAnswer;
 import belt.client.mirror.MirrorParts;
+import belt.client.usage.ScalingSummary;
+import belt.client.usage.UsageSummary;
 import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.core.Secret;
@@ -17,6 +19,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -713,6 +716,48 @@ public final class ClusterClient implements AutoCloseable {
         long version =
                 object(wire.ask("PUT", claimPath(seen), body.bytes()).body()).number("Version");
         return new ClaimSummary(seen.volume(), version, node.id(), node.hostname(), moving);
+    }
+
+    /// What each service uses, measured now.
+    ///
+    /// @throws BeltException.NotFound if the leader is of a version that cannot tell
+    public List<UsageSummary> usage() {
+        return usages("/belt/v1/usage");
+    }
+
+    /// The same for each running task of a service.
+    public List<UsageSummary> usage(ServiceSummary service) {
+        return usages("/belt/v1/services/" + word(service.id()) + "/usage");
+    }
+
+    private List<UsageSummary> usages(String path) {
+        return list(path).stream()
+                .map(each ->
+                        new UsageSummary(
+                                each.text("Name"),
+                                each.text("Node"),
+                                each.number("Running"),
+                                each.number("Measured"),
+                                each.number("NanoCPUs"),
+                                each.number("MemoryBytes"),
+                                each.number("Min"),
+                                each.number("Max")))
+                .toList();
+    }
+
+    /// @throws BeltException.NotFound if the leader is of a version that does not scale
+    public ScalingSummary scaling(ServiceSummary service) {
+        JsonObject scaling = object(get("/belt/v1/services/" + word(service.id()) + "/scaling"));
+        JsonObject last = scaling.object("Last");
+        return new ScalingSummary(
+                scaling.text("State"),
+                scaling.has("Last")
+                        ? new ScalingSummary.Step(
+                                Instant.parse(last.text("At")),
+                                last.number("From"),
+                                last.number("To"),
+                                last.text("Reason"))
+                        : null);
     }
 
     /// @param services ids; all if empty

@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.core.scale.Autoscale;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,6 +115,37 @@ public record ServiceDocument(JsonObject json) {
 
     public ServiceDocument withReplicas(long count) {
         return with(ServiceField.MODE, Map.of("Replicated", Map.of("Replicas", count)));
+    }
+
+    /// How it is scaled by its load, if it is.
+    public Optional<Autoscale> autoscale() {
+        return Autoscale.find(
+                labels(),
+                !global() && !job(),
+                grant("NanoCPUs", nanoCpus()),
+                grant("MemoryBytes", memoryBytes()));
+    }
+
+    /// @throws IllegalArgumentException if its labels ask for a scaling that cannot be
+    public void checkAutoscale() {
+        Autoscale.of(
+                labels(),
+                !global() && !job(),
+                grant("NanoCPUs", nanoCpus()),
+                grant("MemoryBytes", memoryBytes()));
+    }
+
+    private Autoscale.Grant grant(String resource, long limit) {
+        return new Autoscale.Grant(json.number(ServiceField.RESERVATIONS.path(resource)), limit);
+    }
+
+    /// This spec for a service that has so many replicas now. If it is scaled by its load it keeps them, within its bounds: its
+    /// own number is only where it begins. A 0 on either side is no result of scaling.
+    public ServiceDocument keepingScaled(long present) {
+        long own = json.has(ServiceField.MODE.path("Replicated", "Replicas")) ? replicas() : 1;
+        return autoscale()
+                .map(scale -> withReplicas(scale.bounded(own == 0 || present == 0 ? own : present)))
+                .orElse(this);
     }
 
     public List<PublishedPort> ports() {

@@ -1,6 +1,7 @@
 package belt.client;
 
 import belt.core.Words;
+import belt.core.scale.Autoscale;
 import belt.core.schedule.Schedule;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,10 @@ public record ServiceSummary(
         }
         if (mode.has("Global") || mode.has("GlobalJob")) {
             return mode.has("Global") ? "one on every node" : "a job, once on every node";
+        }
+        Optional<Autoscale> scale = new ServiceDocument(spec).autoscale();
+        if (scale.isPresent()) {
+            return scale.get().range() + " replicas by load";
         }
         boolean job = mode.has("ReplicatedJob");
         String[] path =

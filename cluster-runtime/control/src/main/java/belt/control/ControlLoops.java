@@ -10,14 +10,20 @@ import belt.control.loop.LoopThread;
 import belt.control.loop.Outbox;
 import belt.control.orchestrator.Orchestrator;
 import belt.control.reaper.Reaper;
+import belt.control.scale.Autoscaler;
+import belt.control.scale.UsageSurveys;
 import belt.control.schedule.JobSchedules;
 import belt.control.scheduler.Scheduler;
 import belt.control.slot.TaskMoves;
+import belt.model.ServiceId;
 import belt.store.Proposer;
 import belt.store.Store;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 
@@ -29,6 +35,8 @@ public final class ControlLoops implements AutoCloseable {
     private final InstantSource clock;
     private final LongAdder placements = new LongAdder();
     private final TaskMoves moves = new TaskMoves();
+    private final Map<ServiceId, String> scalingStates = new ConcurrentHashMap<>();
+    private final UsageSurveys surveys;
     private final List<LoopThread> threads = new ArrayList<>();
 
     /// @param store the state
@@ -38,9 +46,10 @@ public final class ControlLoops implements AutoCloseable {
         this.store = store;
         this.proposer = proposer;
         this.clock = clock;
+        this.surveys = new UsageSurveys(store);
     }
 
-    /// The loops, for callers that drive them step by step.
+    /// The loops that need nothing but the store, for callers that drive them step by step.
     public static List<LoopDriver> drivers(
             Store store, Proposer proposer, InstantSource clock, TaskMoves moves) {
         return drivers(store, proposer, clock, moves, new LongAdder());
@@ -78,7 +87,14 @@ public final class ControlLoops implements AutoCloseable {
 
     /// Starts the loops. Each reads the store first.
     public void start() {
-        for (LoopDriver driver : drivers(store, proposer, clock, moves, placements)) {
+        var drivers = new ArrayList<>(drivers(store, proposer, clock, moves, placements));
+        drivers.add(
+                driver(
+                        store,
+                        proposer,
+                        clock,
+                        outbox -> new Autoscaler(outbox, clock, surveys, scalingStates)));
+        for (LoopDriver driver : drivers) {
             var thread = new LoopThread(driver.name(), driver);
             threads.add(thread);
             thread.start();
@@ -87,6 +103,15 @@ public final class ControlLoops implements AutoCloseable {
 
     public TaskMoves moves() {
         return moves;
+    }
+
+    public UsageSurveys surveys() {
+        return surveys;
+    }
+
+    /// Why a service that is scaled by its load has its replicas; empty for other services.
+    public Optional<String> findScalingState(ServiceId service) {
+        return Optional.ofNullable(scalingStates.get(service));
     }
 
     /// How many tasks got a node since the start.

@@ -13,6 +13,7 @@ import belt.agent.task.Executor;
 import belt.agent.task.RuntimeExecutor;
 import belt.agent.task.StartLimiter;
 import belt.agent.timer.SharedTimer;
+import belt.agent.usage.TaskMeter;
 import belt.api.Message;
 import belt.daemon.api.DaemonNetworks;
 import belt.daemon.config.BuildVersion;
@@ -271,6 +272,11 @@ final class LocalRuntime implements NodeHost {
     @Override
     public Platform platform() {
         return NodeDescriber.platform();
+    }
+
+    @Override
+    public TaskMeter meter() {
+        return TaskMeter.ofHost();
     }
 
     @Override

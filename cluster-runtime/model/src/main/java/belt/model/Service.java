@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param updateStatus null before the first update
 /// @param jobIteration counts runs of a job
 /// @param virtualAddresses its virtual address on each of its networks; empty unless its endpoint mode is `vip`
+/// @param lastScaling null unless it was ever scaled by its load
 public record Service(
         ServiceId id,
         Meta meta,
@@ -26,7 +27,8 @@ public record Service(
         List<PortConfig> ports,
         @Nullable UpdateStatus updateStatus,
         long jobIteration,
-        List<NetworkAttachment> virtualAddresses) {
+        List<NetworkAttachment> virtualAddresses,
+        @Nullable Scaling lastScaling) {
     public Service {
         ports = List.copyOf(ports);
         virtualAddresses = List.copyOf(virtualAddresses);
@@ -53,7 +55,8 @@ public record Service(
                 ports,
                 updateStatus,
                 jobIteration,
-                List.of());
+                List.of(),
+                null);
     }
 
     public Service withMeta(Meta other) {
@@ -67,7 +70,8 @@ public record Service(
                 ports,
                 updateStatus,
                 jobIteration,
-                virtualAddresses);
+                virtualAddresses,
+                lastScaling);
     }
 
     public Service withUpdateStatus(@Nullable UpdateStatus other) {
@@ -81,7 +85,8 @@ public record Service(
                 ports,
                 other,
                 jobIteration,
-                virtualAddresses);
+                virtualAddresses,
+                lastScaling);
     }
 
     public Service withPorts(List<PortConfig> other) {
@@ -95,7 +100,8 @@ public record Service(
                 other,
                 updateStatus,
                 jobIteration,
-                virtualAddresses);
+                virtualAddresses,
+                lastScaling);
     }
 
     /// The service with other credentials for its image; the rest of the spec, its version and the previous spec stay.
@@ -115,7 +121,8 @@ public record Service(
                 ports,
                 updateStatus,
                 jobIteration,
-                virtualAddresses);
+                virtualAddresses,
+                lastScaling);
     }
 
     /// The service with the next run of its job.
@@ -130,7 +137,8 @@ public record Service(
                 ports,
                 updateStatus,
                 jobIteration + 1,
-                virtualAddresses);
+                virtualAddresses,
+                lastScaling);
     }
 
     /// The service with another spec; the current one becomes the previous one. The store assigns the versions.
@@ -145,6 +153,23 @@ public record Service(
                 ports,
                 updateStatus,
                 jobIteration,
-                virtualAddresses);
+                virtualAddresses,
+                lastScaling);
+    }
+
+    /// The service with the replicas that its load asks for. The previous spec stays: a rollback undoes what somebody asked for.
+    public Service scaled(Scaling scaling) {
+        return new Service(
+                id,
+                meta,
+                spec.withMode(new ServiceMode.Replicated(scaling.to())),
+                specVersion,
+                previousSpec,
+                previousSpecVersion,
+                ports,
+                updateStatus,
+                jobIteration,
+                virtualAddresses,
+                scaling);
     }
 }

@@ -2,6 +2,7 @@ package belt.model;
 
 import belt.core.ClaimLabel;
 import belt.core.Secret;
+import belt.core.scale.Autoscale;
 import belt.core.schedule.Schedule;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +95,45 @@ public record ServiceSpec(
     /// When it runs, if it is a job that has a schedule.
     public Optional<Schedule> schedule() {
         return mode.isJob() ? Schedule.find(labels) : Optional.empty();
+    }
+
+    /// How it is scaled by its load, if it is.
+    public Optional<Autoscale> autoscale() {
+        return Autoscale.find(labels, mode instanceof ServiceMode.Replicated, cpus(), memory());
+    }
+
+    /// @throws IllegalArgumentException if its labels ask for a scaling that cannot be
+    public void checkAutoscale() {
+        Autoscale.of(labels, mode instanceof ServiceMode.Replicated, cpus(), memory());
+    }
+
+    private Autoscale.Grant cpus() {
+        return new Autoscale.Grant(task.reservations().nanoCpus(), task.limits().nanoCpus());
+    }
+
+    private Autoscale.Grant memory() {
+        return new Autoscale.Grant(task.reservations().memoryBytes(), task.limits().memoryBytes());
+    }
+
+    /// 0 unless it is replicated.
+    public long replicas() {
+        return mode instanceof ServiceMode.Replicated(long replicas) ? replicas : 0;
+    }
+
+    /// With its replicas within the bounds of its scaling by load, if it has one.
+    public ServiceSpec bounded() {
+        return withBounded(replicas());
+    }
+
+    /// This spec as a rollback restores it: if it is scaled by load, today's load counts and not that of its time.
+    public ServiceSpec restoredOver(ServiceSpec present) {
+        return replicas() == 0 || present.replicas() == 0 ? this : withBounded(present.replicas());
+    }
+
+    private ServiceSpec withBounded(long replicas) {
+        return autoscale()
+                .map(scale -> withMode(new ServiceMode.Replicated(scale.bounded(replicas))))
+                .orElse(this);
     }
 
     /// Whether its tasks stay with their volumes. Those of a global service do so anyway.

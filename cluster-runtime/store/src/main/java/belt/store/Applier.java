@@ -301,7 +301,8 @@ final class Applier {
                         wanted.ports(),
                         wanted.updateStatus(),
                         wanted.jobIteration(),
-                        networks.virtualAddresses(wanted));
+                        networks.virtualAddresses(wanted),
+                        wanted.lastScaling());
         tables.put(after);
         changes.add(new Change.OfService(before, after));
     }

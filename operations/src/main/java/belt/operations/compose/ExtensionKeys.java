@@ -1,10 +1,12 @@
 package belt.operations.compose;
 
+import belt.core.scale.Autoscale;
 import belt.core.schedule.Cron;
 import belt.core.schedule.Schedule;
 import belt.core.yaml.YamlNode;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /// What may stand below `x-belt`: the things for which compose has no word. Docker's tools pass over the key.
 final class ExtensionKeys {
@@ -27,9 +29,19 @@ final class ExtensionKeys {
                                             part.read(
                                                     text -> Schedule.Overlap.parse(text).word())));
 
+    /// The values depend on each other and on the service, and are checked with it.
+    private static final Shape AUTOSCALE =
+            Shape.keys(
+                    Autoscale.KEYS.stream()
+                            .collect(
+                                    Collectors.toMap(
+                                            key -> key, _ -> part -> part.read(text -> text))));
+
     static final Shape SERVICE =
             Shape.keys(
                     Map.of(
+                            "autoscale",
+                            ExtensionKeys::autoscale,
                             "schedule",
                             ExtensionKeys::schedule,
                             "routes",
@@ -51,6 +63,12 @@ final class ExtensionKeys {
             Shape.keys(Map.of("claim", Shape.FLAG, "backup", ExtensionKeys::backup));
 
     private ExtensionKeys() {}
+
+    private static Object autoscale(YamlNode part) {
+        Object autoscale = AUTOSCALE.read(part);
+        part.require(part.entries(List.of()), "max");
+        return autoscale;
+    }
 
     private static Object backup(YamlNode part) {
         Object backup = BACKUP.read(part);

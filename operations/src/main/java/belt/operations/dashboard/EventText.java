@@ -27,7 +27,8 @@ public final class EventText {
             return subject + ": " + attributes.get("decision");
         }
         String changes = changes(attributes);
-        return subject + (changes.isEmpty() ? " " + past(event.action()) : ": " + changes);
+        String reason = attributes.containsKey("reason") ? "; " + attributes.get("reason") : "";
+        return subject + (changes.isEmpty() ? " " + past(event.action()) : ": " + changes) + reason;
     }
 
     /// Whether an event says more than that something about an object changed.

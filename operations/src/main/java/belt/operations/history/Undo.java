@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.HistoryEntry;
 import belt.client.JsonObject;
 import belt.client.NetworkSummary;
+import belt.client.ServiceDocument;
 import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.operations.api.ApiChanges;
@@ -54,7 +55,7 @@ public record Undo(HistoryEntry entry) {
     /// @throws BeltException.Refused if it cannot be undone
     public PlannedChange plan(ClusterClient client) {
         requireKept();
-        Optional<JsonObject> now = present(client);
+        Optional<JsonObject> now = present(client).map(this::unscaled);
         if (!now.equals(Optional.ofNullable(entry.after()))) {
             throw new BeltException.Conflict(
                             HistoryProblem.CHANGED_SINCE,
@@ -170,12 +171,28 @@ public record Undo(HistoryEntry entry) {
     /// Puts the former spec in the place of the one that the change left, and of no other.
     private UnaryOperator<JsonObject> unchanged(@Nullable JsonObject before) {
         return now -> {
-            if (before == null || !now.equals(entry.after())) {
+            if (before == null || !unscaled(now).equals(entry.after())) {
                 throw new BeltException.Conflict(
                         HistoryProblem.CHANGED_SINCE,
                         what() + " is being changed by somebody else");
             }
-            return before;
+            return now.equals(entry.after())
+                    ? before
+                    : new ServiceDocument(before)
+                            .keepingScaled(new ServiceDocument(now).replicas())
+                            .json();
         };
+    }
+
+    /// A spec with the replicas that the change left, if they follow the load: that is nobody's change.
+    private JsonObject unscaled(JsonObject now) {
+        JsonObject after = entry.after();
+        var service = new ServiceDocument(now);
+        return after == null
+                        || !entry.kind().equals("service")
+                        || service.replicas() == 0
+                        || service.autoscale().isEmpty()
+                ? now
+                : service.withReplicas(new ServiceDocument(after).replicas()).json();
     }
 }

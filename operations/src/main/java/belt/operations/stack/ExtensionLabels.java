@@ -1,6 +1,7 @@
 package belt.operations.stack;
 
 import belt.client.JsonObject;
+import belt.core.scale.Autoscale;
 import belt.core.schedule.Schedule;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,6 +17,8 @@ final class ExtensionLabels {
         put(labels, Schedule.CRON, schedule.text("cron"));
         put(labels, Schedule.TIMEZONE, schedule.text("timezone"));
         put(labels, Schedule.OVERLAP, schedule.text("overlap"));
+        JsonObject autoscale = service.object("x-belt", "autoscale");
+        Autoscale.KEYS.forEach(key -> put(labels, Autoscale.PREFIX + key, autoscale.text(key)));
         return labels;
     }
 

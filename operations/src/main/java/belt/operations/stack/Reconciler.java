@@ -26,11 +26,12 @@ public final class Reconciler {
         }
     }
 
-    /// The whole spec is the file's, as with `docker stack deploy`, except for the counter that forces new tasks and the marks.
+    /// The whole spec is the file's, as with `docker stack deploy`, except for the counter that forces new tasks, the marks, and
+    /// replicas that follow the load.
     ///
     /// @param networks names by id
-    static Result owned(
-            ServiceDocument live, ServiceDocument wanted, Map<String, String> networks) {
+    static Result owned(ServiceDocument live, ServiceDocument file, Map<String, String> networks) {
+        ServiceDocument wanted = file.keepingScaled(live.replicas());
         return new Result(
                 new ServiceDocument(marked(wanted.json(), live.labels()))
                         .withFrom(live, ServiceField.FORCE_UPDATE),

@@ -3,7 +3,9 @@ package belt.operations.stack;
 import static belt.operations.stack.StackSpec.copy;
 
 import belt.client.JsonObject;
+import belt.client.ServiceDocument;
 import belt.client.ServiceField;
+import belt.core.BeltException;
 import belt.core.ByteSize;
 import belt.core.Durations;
 import belt.operations.file.Compose;
@@ -62,7 +64,19 @@ record ServiceForm(String stack, String key, JsonObject service, Compose compose
         }
         rolling(deploy, "update_config", spec, "UpdateConfig");
         rolling(deploy, "rollback_config", spec, "RollbackConfig");
-        return spec;
+        return scaled(new ServiceDocument(spec)).json();
+    }
+
+    private ServiceDocument scaled(ServiceDocument spec) {
+        try {
+            spec.checkAutoscale();
+        } catch (IllegalArgumentException e) {
+            throw new BeltException.InvalidInput(
+                    StackProblem.AUTOSCALE,
+                    "service " + key + " cannot be scaled by its load: " + e.getMessage(),
+                    e);
+        }
+        return spec.keepingScaled(0);
     }
 
     private static JsonObject mode(JsonObject deploy) {

@@ -4,6 +4,7 @@ import belt.client.PublishedPort;
 import belt.client.ServiceDocument;
 import belt.client.ServiceField;
 import belt.core.ShellWords;
+import belt.core.scale.Autoscale;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -66,7 +67,7 @@ final class SharedService {
         } else if (global) {
             merged = merged.asGlobal();
         } else {
-            long replicas = pick("replicas", live.replicas(), wanted.replicas(), 1L);
+            long replicas = replicas();
             changed("replicas", Long.toString(live.replicas()), Long.toString(replicas));
             merged = merged.withReplicas(replicas);
         }
@@ -100,6 +101,18 @@ final class SharedService {
             }
         }
         return new Reconciler.Result(merged, changes, foreign);
+    }
+
+    /// Those that follow the load stay, whether the file or somebody else has asked for that.
+    private long replicas() {
+        if (wanted.autoscale().isPresent()) {
+            return wanted.keepingScaled(live.replicas()).replicas();
+        }
+        long replicas = pick("replicas", live.replicas(), wanted.replicas(), 1L);
+        boolean theirs = !last.labels().contains(Autoscale.PREFIX + "max");
+        return theirs
+                ? live.withReplicas(replicas).keepingScaled(live.replicas()).replicas()
+                : replicas;
     }
 
     /// A field that is the file's as a whole, if it gives it or gave it. Its value is not shown: it may hold a secret.

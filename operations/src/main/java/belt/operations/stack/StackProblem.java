@@ -7,6 +7,7 @@ public enum StackProblem implements ProblemCode {
     NOT_THERE("stack.not-there", "Make what the message names, or take external: true out"),
     CONTENT("stack.content-changed", "Give it another name in the file"),
     NO_ROUTES("stack.routes-unsupported", "Upgrade beltd on the managers: belt upgrade"),
+    AUTOSCALE("stack.autoscale", "Correct that key below autoscale in the service's x-belt"),
     NOTHING("stack.no-such-stack", "Run belt stack ls to see the stacks"),
     LOGIN("stack.no-registry-login", "Log in with docker login, or leave --with-registry-auth out");
 

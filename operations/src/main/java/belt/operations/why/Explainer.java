@@ -4,12 +4,15 @@ import belt.client.ClusterClient;
 import belt.client.LogStream;
 import belt.client.NodeSummary;
 import belt.client.NodeVerdict;
+import belt.client.ServiceDocument;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
+import belt.client.usage.ScalingSummary;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.Words;
 import belt.core.route.Route;
+import belt.core.scale.Autoscale;
 import belt.operations.invocation.Risks;
 import belt.operations.route.RouteState;
 import belt.operations.route.RouteStates;
@@ -17,6 +20,7 @@ import belt.operations.service.JobRun;
 import belt.operations.state.StateProblem;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -198,7 +202,38 @@ public final class Explainer {
                                 + " of "
                                 + Words.count(Math.toIntExact(service.desired()), "task")
                                 + (service.desired() == 1 ? " runs" : " run");
-        return withRoutes(ofTasks("service", service.name(), state, service, tasks), service);
+        return withScaling(
+                withRoutes(ofTasks("service", service.name(), state, service, tasks), service),
+                service);
+    }
+
+    private Explanation withScaling(Explanation why, ServiceSummary service) {
+        Autoscale scale = new ServiceDocument(service.spec()).autoscale().orElse(null);
+        if (scale == null) {
+            return why;
+        }
+        var reasons = new ArrayList<>(why.reasons());
+        ScalingSummary scaling =
+                found(() -> client.scaling(service))
+                        .orElse(new ScalingSummary("the leader's beltd is too old for that", null));
+        reasons.add("it has " + scale.range() + " replicas by its load: " + scaling.state());
+        ScalingSummary.Step last = scaling.last();
+        if (last != null) {
+            reasons.add(
+                    "it went from %d to %d at %s; %s"
+                            .formatted(
+                                    last.from(),
+                                    last.to(),
+                                    last.at().truncatedTo(ChronoUnit.SECONDS),
+                                    last.reason()));
+        }
+        return new Explanation(
+                why.kind(),
+                why.name(),
+                why.state(),
+                reasons,
+                why.nodes(),
+                why.reasons().isEmpty() ? "belt top " + service.name() : why.next());
     }
 
     private Explanation withRoutes(Explanation why, ServiceSummary service) {

@@ -19,6 +19,7 @@ public final class ServiceCommands implements Catalog {
                 "service rm",
                 "rebalance",
                 "why",
+                "top",
                 "service logs",
                 "logs");
     }
@@ -34,6 +35,7 @@ public final class ServiceCommands implements Catalog {
             case "service update" -> new ServiceUpdate();
             case "rebalance" -> new Rebalance();
             case "why" -> new Why();
+            case "top" -> new Top();
             case "service rm" -> new ServiceRm();
             case "logs", "service logs" -> new Logs(name);
             default -> null;

@@ -8,8 +8,10 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.cli.problem.CliProblem;
 import belt.client.ClusterClient;
+import belt.client.ServiceDocument;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.core.scale.Autoscale;
 import belt.operations.api.Apis;
 import belt.operations.plan.PlannedChange;
 import java.util.LinkedHashMap;
@@ -26,7 +28,9 @@ final class ServiceScale implements Command {
                 .arguments("SERVICE=N…")
                 .options(detach)
                 .example("belt service scale web=4", "four tasks")
-                .example("belt service scale -d web=4 api=2", "two services, without waiting");
+                .example("belt service scale -d web=4 api=2", "two services, without waiting")
+                .note(
+                        "A service that is scaled by its load goes on from this number, which must be within its bounds. With 0 it stays stopped.");
     }
 
     @Override
@@ -45,7 +49,10 @@ final class ServiceScale implements Command {
         ClusterClient client = apis.manager().client();
         var services = new LinkedHashMap<String, ServiceSummary>();
         for (String name : specs.keySet()) { // check all before changing the first
-            services.put(name, requireReplicated(client, name));
+            services.put(
+                    name,
+                    requireWithinBounds(
+                            requireReplicated(client, name), specs.getOrDefault(name, 0L)));
         }
         return Execution.of(
                         call,
@@ -96,6 +103,27 @@ final class ServiceScale implements Command {
             throw new BeltException.InvalidInput(
                     CliProblem.BAD_ARGUMENTS,
                     name + " is " + service.mode() + ": only replicated services can be scaled");
+        }
+        return service;
+    }
+
+    private static ServiceSummary requireWithinBounds(ServiceSummary service, long replicas) {
+        Autoscale scale = new ServiceDocument(service.spec()).autoscale().orElse(null);
+        if (scale != null && scale.bounded(replicas) != replicas) {
+            throw new BeltException.InvalidInput(
+                            CliProblem.BAD_ARGUMENTS,
+                            service.name()
+                                    + " has "
+                                    + scale.range()
+                                    + " replicas by its load, not "
+                                    + replicas)
+                    .withRemedy(
+                            "belt service update --label-add "
+                                    + Autoscale.PREFIX
+                                    + (replicas < scale.min() ? "min=" : "max=")
+                                    + replicas
+                                    + " "
+                                    + service.name());
         }
         return service;
     }

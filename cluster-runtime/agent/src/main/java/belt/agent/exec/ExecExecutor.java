@@ -28,7 +28,9 @@ import org.slf4j.LoggerFactory;
 /// util-linux on the node, but no engine.
 public final class ExecExecutor implements Executor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ExecExecutor.class);
-    private static final String GROUP = "belt-exec/";
+
+    /// A task's control group is this and its id.
+    public static final String GROUP = "belt-exec/";
 
     private final Path folder;
     private final CgroupLayout layout;

@@ -415,4 +415,17 @@ final class TaskRunner {
         around.timer().after(RETRY, this::begin);
         return false;
     }
+
+    Optional<RunningTask> findRunning() {
+        TaskStatus now = status();
+        return Optional.ofNullable(now.container())
+                .filter(_ -> now.state() == TaskState.RUNNING)
+                .map(container ->
+                        new RunningTask(
+                                work.id(),
+                                work.task().serviceId(),
+                                work.spec().name(),
+                                container,
+                                now.at()));
+    }
 }

@@ -150,6 +150,18 @@ public final class TaskTable implements AutoCloseable {
         }
     }
 
+    /// The tasks that run now.
+    public List<RunningTask> running() {
+        lock.lock();
+        try {
+            return runners.values().stream()
+                    .flatMap(runner -> runner.findRunning().stream())
+                    .toList();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /// The controller of a task on this node, for its log.
     public Optional<Controller> findController(TaskId id) {
         lock.lock();

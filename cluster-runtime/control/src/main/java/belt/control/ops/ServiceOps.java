@@ -57,7 +57,7 @@ public final class ServiceOps {
     /// @throws belt.core.BeltException.Conflict if the name is taken
     public ServiceId create(ServiceSpec sent) {
         SpecRules.check(sent);
-        ServiceSpec spec = store.read(view -> NetworkReferences.resolve(view, sent));
+        ServiceSpec spec = store.read(view -> NetworkReferences.resolve(view, sent.bounded()));
         var id = new ServiceId(RandomId.next());
         Service service =
                 store.read(view -> {
@@ -90,7 +90,7 @@ public final class ServiceOps {
     /// @throws belt.core.BeltException.Conflict if it was changed in the meantime
     public void update(ServiceId id, long version, ServiceSpec sent) {
         SpecRules.check(sent);
-        ServiceSpec spec = store.read(view -> NetworkReferences.resolve(view, sent));
+        ServiceSpec spec = store.read(view -> NetworkReferences.resolve(view, sent.bounded()));
         change(
                 id,
                 version,
@@ -188,7 +188,7 @@ public final class ServiceOps {
                     checkReferences(view, id, previous);
                     return fitting(
                             view,
-                            changed(before, previous)
+                            changed(before, previous.restoredOver(before.spec()))
                                     .withUpdateStatus(
                                             previous.mode().isJob()
                                                     ? null

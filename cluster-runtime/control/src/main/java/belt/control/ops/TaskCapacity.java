@@ -1,7 +1,9 @@
 package belt.control.ops;
 
+import belt.core.scale.Autoscale;
 import belt.model.Service;
 import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
 import belt.store.View;
 
 /// How many tasks the managers' memory holds. With more, their heaps would fill, and leader after leader would stop for
@@ -22,18 +24,15 @@ public record TaskCapacity(long tasks) {
     /// @throws belt.core.BeltException.InvalidInput with the number that fits
     void check(View view, Service service) {
         long nodes = view.nodes().size();
-        long wanted = wanted(service.spec().mode(), nodes);
-        long before =
-                view.service(service.id())
-                        .map(each -> wanted(each.spec().mode(), nodes))
-                        .orElse(0L);
+        long wanted = wanted(service.spec(), nodes);
+        long before = view.service(service.id()).map(each -> wanted(each.spec(), nodes)).orElse(0L);
         if (wanted <= before) {
             return;
         }
         long others =
                 view.services().stream()
                         .filter(each -> !each.id().equals(service.id()))
-                        .mapToLong(each -> wanted(each.spec().mode(), nodes))
+                        .mapToLong(each -> wanted(each.spec(), nodes))
                         .sum();
         if (wanted > tasks - others) {
             throw SwarmTexts.tooManyTasks(
@@ -41,9 +40,11 @@ public record TaskCapacity(long tasks) {
         }
     }
 
-    private static long wanted(ServiceMode mode, long nodes) {
-        return switch (mode) {
-            case ServiceMode.Replicated(var replicas) -> replicas;
+    /// A service that is scaled by its load counts with the most that it may get.
+    private static long wanted(ServiceSpec spec, long nodes) {
+        return switch (spec.mode()) {
+            case ServiceMode.Replicated(var replicas) ->
+                    spec.autoscale().map(Autoscale::max).orElse(replicas);
             case ServiceMode.ReplicatedJob(_, var completions) -> completions;
             case ServiceMode.Global _, ServiceMode.GlobalJob _ -> nodes;
         };

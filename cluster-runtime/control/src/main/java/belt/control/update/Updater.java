@@ -265,7 +265,7 @@ public final class Updater {
     /// Restores the previous spec; a rollback cannot be rolled back (swarm-semantics §2.2).
     private void rollBack(Service service, UpdateStatus status) {
         LOG.warn("service {}: {}", service.spec().name(), status.message());
-        var spec = Objects.requireNonNull(service.previousSpec());
+        var spec = Objects.requireNonNull(service.previousSpec()).restoredOver(service.spec());
         var back =
                 new Service(
                         service.id(),

@@ -39,11 +39,14 @@ import belt.model.ServiceSpec;
 import belt.model.StoredFile;
 import belt.model.Task;
 import belt.model.TaskId;
+import belt.model.Usage;
 import belt.model.VolumeClaim;
 import belt.store.View;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// The changes that the API can make, on the leader.
@@ -117,6 +120,20 @@ public final class DaemonControl implements ClusterControl {
         // without the leadership the proposal fails
         TaskMoves moves = role.leader().map(LeaderRole::moves).orElseGet(TaskMoves::new);
         new MoveOps(role.store(), role.raft(), moves, role.clock()).move(service, targets);
+    }
+
+    @Override
+    public List<Usage> usage(Collection<ServiceId> chosen, boolean byTask)
+            throws InterruptedException {
+        Optional<LeaderRole> leader = role.leader();
+        return leader.isEmpty()
+                ? List.of()
+                : leader.get().surveys().measure(chosen, Duration.ofSeconds(1), byTask);
+    }
+
+    @Override
+    public Optional<String> findScalingState(ServiceId service) {
+        return role.leader().flatMap(leader -> leader.findScalingState(service));
     }
 
     @Override

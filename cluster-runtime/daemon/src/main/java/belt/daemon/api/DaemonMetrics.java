@@ -5,16 +5,18 @@ import belt.daemon.membership.ClusterNode;
 import belt.daemon.membership.LeaderRole;
 import belt.daemon.membership.ManagerRole;
 import belt.http.dto.MetricsText;
+import belt.linux.CgroupUsage;
 import belt.model.EngineDescription;
 import belt.overlay.diagnosis.NodeDiagnosis;
 import belt.pki.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The daemon's own metrics in `/metrics`. All are at hand: nothing is measured for a scrape.
+/// The daemon's own metrics in `/metrics`. All are at hand, but for the counters of the tasks' control groups.
 ///
 /// @param node this node's roles
 /// @param engine the last description of the node's engine; without a version if there is none
@@ -36,11 +38,23 @@ public record DaemonMetrics(
                             .value(worker.agent().connected() ? 1 : 0);
                     text.gauge("belt_node_tasks", "Tasks on this node, ended ones too.")
                             .value(worker.agent().taskCount());
+                    usage(text, worker.totals().read());
                 });
         if (networks != null) {
             networks(text, networks);
         }
         node.manager().flatMap(ManagerRole::leader).ifPresent(leader -> leader(text, leader));
+    }
+
+    private static void usage(MetricsText text, Map<String, CgroupUsage> services) {
+        text.counter(
+                "belt_service_cpu_seconds_total",
+                "Processor time of a service's tasks on this node.");
+        services.forEach((name, usage) -> text.value(usage.cpuNanos() / 1e9, "service", name));
+        text.gauge(
+                "belt_service_memory_bytes",
+                "Memory of a service's tasks on this node, without inactive cache.");
+        services.forEach((name, usage) -> text.value(usage.memoryBytes(), "service", name));
     }
 
     private void certificate(MetricsText text) {

@@ -180,6 +180,11 @@ public final class ClusterPortHandler implements StreamListener {
             case Message.DetachRequest request ->
                     aside(() -> leader.attachments().detach(link.nodeId(), request));
             case ImageMessage.ToLeader request -> leader.images().received(link, request);
+            case Message.UsageReport report -> leader.surveys().received(link.nodeId(), report);
+            case Message.Hello _ -> {
+                leader.surveys().connected(link);
+                leader.dispatcher().received(link, message);
+            }
             default -> leader.dispatcher().received(link, message);
         }
     }
@@ -197,6 +202,7 @@ public final class ClusterPortHandler implements StreamListener {
         if (link != null && leader != null) {
             leader.dispatcher().disconnected(link);
             leader.images().disconnected(link);
+            leader.surveys().disconnected(link);
         }
     }
 }

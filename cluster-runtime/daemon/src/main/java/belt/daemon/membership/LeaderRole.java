@@ -12,12 +12,15 @@ import belt.control.ops.NodeAttachments;
 import belt.control.push.InfluxPush;
 import belt.control.roles.RaftMembership;
 import belt.control.roles.Roles;
+import belt.control.scale.UsageSurveys;
 import belt.control.slot.TaskMoves;
 import belt.core.BeltException;
 import belt.model.NodeId;
+import belt.model.ServiceId;
 import belt.store.Proposer;
 import belt.store.Store;
 import java.time.InstantSource;
+import java.util.Optional;
 
 /// Everything that runs only on the leader, from gaining to losing leadership.
 public final class LeaderRole implements AutoCloseable {
@@ -69,6 +72,15 @@ public final class LeaderRole implements AutoCloseable {
 
     public TaskMoves moves() {
         return loops.moves();
+    }
+
+    public UsageSurveys surveys() {
+        return loops.surveys();
+    }
+
+    /// As {@link ControlLoops#findScalingState}.
+    public Optional<String> findScalingState(ServiceId service) {
+        return loops.findScalingState(service);
     }
 
     public Roles roles() {

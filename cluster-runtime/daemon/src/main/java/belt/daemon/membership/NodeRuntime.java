@@ -2,6 +2,7 @@ package belt.daemon.membership;
 
 import belt.agent.image.NodeImages;
 import belt.agent.task.Executor;
+import belt.agent.usage.TaskMeter;
 import belt.api.Message;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
@@ -26,6 +27,9 @@ public interface NodeRuntime {
 
     /// The executor of tasks under this node id.
     Executor executor(NodeId id);
+
+    /// Reads what tasks use.
+    TaskMeter meter();
 
     /// Applies an update of the cluster's networks.
     ///

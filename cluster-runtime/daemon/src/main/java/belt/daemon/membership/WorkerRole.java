@@ -10,6 +10,9 @@ import belt.agent.journal.FileJournal;
 import belt.agent.network.AttachmentRequests;
 import belt.agent.task.LocalNode;
 import belt.agent.timer.SharedTimer;
+import belt.agent.usage.TaskMeter;
+import belt.agent.usage.UsageReporter;
+import belt.agent.usage.UsageTotals;
 import belt.api.ImageMessage;
 import belt.api.Message;
 import belt.api.Message.ManagerAddress;
@@ -56,6 +59,8 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     private final Agent agent;
     private final AttachmentRequests attachments;
     private final CertificateRenewal renewal;
+    private final UsageReporter usage;
+    private final UsageTotals totals;
     private final AtomicReference<@Nullable ManagerPeer> announcing = new AtomicReference<>();
     private final AtomicReference<@Nullable CompletableFuture<String>> raftLeft =
             new AtomicReference<>();
@@ -90,6 +95,9 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                                 clock,
                                 new SplittableRandom(),
                                 config.timers().reconnects()));
+        TaskMeter meter = runtime.meter();
+        this.usage = new UsageReporter(agent::running, meter, this::send, clock);
+        this.totals = new UsageTotals(agent::running, meter);
         this.renewal =
                 new CertificateRenewal(
                         owner.identity(),
@@ -157,6 +165,10 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
 
     public Agent agent() {
         return agent;
+    }
+
+    public UsageTotals totals() {
+        return totals;
     }
 
     private boolean send(Message message) {
@@ -320,6 +332,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
             case Message.TrustRoot(var rootCertificate) -> owner.trust(rootCertificate);
             case Message.RevokedOperators(var serials) -> owner.revoked(serials);
             case Message.RaftJoined answer -> raftJoined(answer);
+            case Message.MeasureUsage request -> usage.measure(request);
             case Message.AttachReply reply -> attachments.received(reply);
             case ImageMessage.Reply reply -> images().ifPresent(each -> each.received(reply));
             case Message.KeepImage(var image) -> images().ifPresent(each -> each.keep(image));

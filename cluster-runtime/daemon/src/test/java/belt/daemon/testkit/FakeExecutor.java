@@ -6,6 +6,7 @@ import belt.agent.task.TaskWork;
 import belt.model.TaskId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
@@ -43,5 +44,9 @@ final class FakeExecutor implements Executor {
 
     void losePower() {
         tasks.values().forEach(task -> task.exit(POWER_LOST));
+    }
+
+    Optional<FakeTask> findTask(TaskId id) {
+        return Optional.ofNullable(tasks.get(id));
     }
 }

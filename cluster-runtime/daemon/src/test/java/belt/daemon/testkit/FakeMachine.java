@@ -3,6 +3,7 @@ package belt.daemon.testkit;
 import belt.agent.describe.NodeDescriber;
 import belt.agent.image.NodeImages;
 import belt.agent.task.Executor;
+import belt.agent.usage.TaskMeter;
 import belt.api.Message;
 import belt.core.Sha256;
 import belt.daemon.NodeHost;
@@ -224,6 +225,11 @@ public final class FakeMachine {
 
         @Override
         public void heartbeat(Duration period) {}
+
+        @Override
+        public TaskMeter meter() {
+            return task -> executor.findTask(task.id()).flatMap(FakeTask::findUsage);
+        }
 
         @Override
         public String hostname() {

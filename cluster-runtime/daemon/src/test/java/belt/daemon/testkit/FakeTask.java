@@ -6,6 +6,7 @@ import belt.agent.task.Observation;
 import belt.agent.task.TaskWork;
 import belt.core.Sha256;
 import belt.engine.LogQuery;
+import belt.linux.CgroupUsage;
 import belt.model.ContainerStatus;
 import belt.model.ServiceSpec;
 import belt.model.TaskId;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -33,6 +35,10 @@ public final class FakeTask {
     private boolean started;
     private boolean ended;
     private int exitCode;
+    private double cpus;
+    private long memoryBytes;
+    private long cpuNanos;
+    private long countedAt = System.nanoTime();
 
     FakeTask(TaskWork work, String machine, FakeTasks rules) {
         this.work = work;
@@ -88,6 +94,24 @@ public final class FakeTask {
             notifyAll();
         }
         exit.complete(Exit.of(code, observe()));
+    }
+
+    /// From now on it uses so many processors and so much memory; none before.
+    public synchronized void use(double processors, long bytes) {
+        count();
+        cpus = processors;
+        memoryBytes = bytes;
+    }
+
+    synchronized Optional<CgroupUsage> findUsage() {
+        count();
+        return Optional.of(new CgroupUsage(cpuNanos, memoryBytes)).filter(_ -> isRunning());
+    }
+
+    private synchronized void count() {
+        long now = System.nanoTime();
+        cpuNanos += Math.round((now - countedAt) * cpus);
+        countedAt = now;
     }
 
     private synchronized Observation observe() {

@@ -40,6 +40,7 @@ public final class ServiceCheck {
         TaskCheck.check(spec.task());
         mode(spec);
         schedule(spec);
+        autoscale(spec);
         claims(spec);
         update(spec.update());
         update(spec.rollback());
@@ -104,6 +105,14 @@ public final class ServiceCheck {
                                 + Schedule.CRON
                                 + ": use the mode replicated-job or global-job");
             }
+        } catch (IllegalArgumentException e) {
+            throw Rpc.invalidArgument(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void autoscale(ServiceSpec spec) {
+        try {
+            spec.checkAutoscale();
         } catch (IllegalArgumentException e) {
             throw Rpc.invalidArgument(String.valueOf(e.getMessage()));
         }

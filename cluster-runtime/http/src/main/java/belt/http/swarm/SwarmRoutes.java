@@ -40,6 +40,7 @@ import belt.http.swarm.service.PlacementApi;
 import belt.http.swarm.service.RandomName;
 import belt.http.swarm.service.ServicesApi;
 import belt.http.swarm.service.TasksApi;
+import belt.http.swarm.service.UsageApi;
 import belt.model.FileKind;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -106,6 +107,7 @@ public final class SwarmRoutes {
         new OperatorsApi(gate).addTo(router);
         new MirrorApi(gate).addTo(router);
         new PlacementApi(gate).addTo(router);
+        new UsageApi(gate).addTo(router);
         new ClaimsApi(gate).addTo(router);
         new HistoryApi(gate).addTo(router);
         new MetricsApi(local, own).addTo(router);

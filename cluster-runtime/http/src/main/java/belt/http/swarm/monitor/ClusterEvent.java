@@ -9,6 +9,7 @@ import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeState;
 import belt.model.NodeStatus;
+import belt.model.Scaling;
 import belt.model.Service;
 import belt.model.ServiceMode;
 import belt.model.StoredFile;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 record ClusterEvent(String type, String action, String id, Map<String, String> attributes) {
     /// The type of events about tasks. Docker has none: they are sent only to those who ask for this type.
     static final String TASK = "task";
+
+    /// The attribute of a change that the cluster made by itself.
+    private static final String REASON = "reason";
 
     /// The kinds of changes that events are made of.
     static Class<?>[] kinds(boolean withTasks) {
@@ -145,6 +149,10 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
                     before.spec().task().container().image(),
                     after.spec().task().container().image());
             changed(attributes, "updatestate", state(before), state(after));
+            Scaling scaling = after.lastScaling();
+            if (scaling != null && !scaling.equals(before.lastScaling())) {
+                attributes.put(REASON, scaling.reason());
+            }
         }
         return Optional.of(
                 new ClusterEvent(

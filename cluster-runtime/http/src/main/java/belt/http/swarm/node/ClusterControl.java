@@ -20,11 +20,14 @@ import belt.model.SigningCa;
 import belt.model.StoredFile;
 import belt.model.Task;
 import belt.model.TaskId;
+import belt.model.Usage;
 import belt.model.VolumeClaim;
 import belt.store.View;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Changes the cluster's state, on its leader. Requests are already validated on their own; checks that need the state
@@ -62,6 +65,14 @@ public interface ClusterControl {
     ///
     /// @param targets the nodes that they are to go to, if those can take them then
     void moveTasks(ServiceId service, Map<TaskId, NodeId> targets);
+
+    /// Has the nodes measure what the running tasks of some services use; takes a second or more.
+    ///
+    /// @param byTask for each task, and not the sum for each service
+    List<Usage> usage(Collection<ServiceId> services, boolean byTask) throws InterruptedException;
+
+    /// Why a service that is scaled by its load has its replicas; empty for other services.
+    Optional<String> findScalingState(ServiceId service);
 
     /// Replaces a node's spec.
     ///

@@ -1,6 +1,7 @@
 package belt.http.swarm.service;
 
 import belt.core.Secret;
+import belt.core.scale.Autoscale;
 import belt.http.check.ServiceCheck;
 import belt.http.dto.OlderClient;
 import belt.http.dto.ServiceDefaults;
@@ -137,6 +138,15 @@ public final class ServicesApi {
             Secret sentAuth = registryAuth(exchange);
             Secret auth = sentAuth == null ? keptAuth(exchange, service) : sentAuth;
             cluster.control().updateService(service.id(), version, spec.withRegistryAuth(auth));
+            long replicas = spec.bounded().replicas();
+            if (replicas != spec.replicas()) {
+                String warning =
+                        "the service gets %d replicas and not %d: see its labels %smin and max"
+                                .formatted(replicas, spec.replicas(), Autoscale.PREFIX);
+                exchange.json(
+                        200, json -> json.object(o -> o.textsIfAny("Warnings", List.of(warning))));
+                return;
+            }
         }
         exchange.json(200, json -> json.object(o -> o.nothing("Warnings")));
     }

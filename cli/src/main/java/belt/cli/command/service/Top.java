@@ -1,0 +1,122 @@
+package belt.cli.command.service;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Exit;
+import belt.cli.command.Globals;
+import belt.cli.command.Spec;
+import belt.cli.output.View;
+import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
+import belt.client.usage.UsageSummary;
+import belt.core.BeltException;
+import belt.core.ByteSize;
+import belt.core.NaturalOrder;
+import belt.core.scale.Autoscale;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// `belt top`.
+final class Top implements Command {
+    @Override
+    public Spec spec() {
+        return Spec.of(
+                        Spec.Group.OBSERVE,
+                        "top",
+                        "Show the processors and memory that services use")
+                .arguments("[SERVICE]")
+                .options(Globals.WATCH)
+                .example("belt top", "the sum for each service, the busiest first")
+                .example("belt top web", "each of its tasks")
+                .note(
+                        "The nodes measure for one second. CPUS is a number of processors; MEMORY is counted as docker stats does. A dash stands where a node did not report.")
+                .unrecorded();
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        ClusterClient manager = call.apis().manager().client();
+        Optional<ServiceSummary> service =
+                call.arguments().stream()
+                        .findFirst()
+                        .map(name -> ServiceNames.require(manager, name));
+        List<UsageSummary> rows =
+                measure(manager, service).stream()
+                        .sorted(
+                                Comparator.comparingLong(UsageSummary::nanoCpus)
+                                        .reversed()
+                                        .thenComparing(UsageSummary::name, NaturalOrder.INSTANCE))
+                        .toList();
+        call.out().list(service.isPresent() ? tasks() : services(), rows);
+        if (rows.isEmpty() && call.io().terminals().out()) {
+            call.out()
+                    .say(
+                            service.map(each -> "no task of " + each.name() + " runs")
+                                    .orElse("no services in " + call.cluster().name()));
+        }
+        return Exit.DONE;
+    }
+
+    private static List<UsageSummary> measure(
+            ClusterClient manager, Optional<ServiceSummary> service) {
+        try {
+            return service.map(manager::usage).orElseGet(manager::usage);
+        } catch (BeltException.NotFound e) {
+            service.ifPresent(each ->
+                    ServiceNames.require(manager, each.name())); // unless it was just removed
+            throw new BeltException.Refused(
+                            e.code(), "the leader's beltd is too old to measure tasks", e)
+                    .withRemedy("belt upgrade");
+        }
+    }
+
+    private static View<UsageSummary> services() {
+        return View.<UsageSummary>of("usage", UsageSummary::name)
+                .unsorted()
+                .column("NAME", UsageSummary::name)
+                .column(
+                        "TASKS",
+                        row ->
+                                row.measured() < row.running()
+                                        ? row.measured() + " of " + row.running()
+                                        : Long.toString(row.measured()))
+                .column("CPUS", Top::cpus)
+                .column("MEMORY", Top::memory)
+                .column("AUTOSCALE", row -> row.max() == 0 ? "" : row.min() + " to " + row.max())
+                .data(Top::data);
+    }
+
+    private static View<UsageSummary> tasks() {
+        return View.<UsageSummary>of("usage", UsageSummary::name)
+                .unsorted()
+                .column("NAME", UsageSummary::name)
+                .column("NODE", UsageSummary::node)
+                .column("CPUS", Top::cpus)
+                .column("MEMORY", Top::memory)
+                .data(Top::data);
+    }
+
+    private static String cpus(UsageSummary row) {
+        return row.measured() == 0 ? "-" : Autoscale.cpusText(row.nanoCpus());
+    }
+
+    private static String memory(UsageSummary row) {
+        return row.measured() == 0 ? "-" : new ByteSize(row.memoryBytes()).toString();
+    }
+
+    private static Map<String, Object> data(UsageSummary row) {
+        var data = new LinkedHashMap<String, Object>();
+        data.put("name", row.name());
+        data.put("node", row.node());
+        data.put("running", row.running());
+        data.put("measured", row.measured());
+        data.put("nanoCpus", row.nanoCpus());
+        data.put("memoryBytes", row.memoryBytes());
+        data.put("minReplicas", row.min());
+        data.put("maxReplicas", row.max());
+        return data;
+    }
+}

@@ -1,0 +1,16 @@
+package belt.agent.task;
+
+import belt.model.ContainerStatus;
+import belt.model.ServiceId;
+import belt.model.TaskId;
+import java.time.Instant;
+
+/// A task that runs on this node.
+///
+/// @param since by this node's clock
+public record RunningTask(
+        TaskId id,
+        ServiceId service,
+        String serviceName,
+        ContainerStatus container,
+        Instant since) {}

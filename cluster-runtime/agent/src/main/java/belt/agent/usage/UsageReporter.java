@@ -1,0 +1,94 @@
+package belt.agent.usage;
+
+import belt.agent.task.RunningTask;
+import belt.api.Message;
+import belt.core.Deadline;
+import belt.linux.CgroupUsage;
+import belt.model.ServiceId;
+import belt.model.Usage;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// Answers the leader's requests to measure. Between them it reads nothing and keeps nothing.
+public final class UsageReporter {
+    private static final Duration MAX_WINDOW = Duration.ofMinutes(1);
+
+    /// @param atNanos of {@link System#nanoTime}
+    private record Reading(RunningTask task, CgroupUsage usage, long atNanos) {}
+
+    private final Supplier<List<RunningTask>> tasks;
+    private final TaskMeter meter;
+    private final Consumer<Message> leader;
+    private final InstantSource clock;
+
+    public UsageReporter(
+            Supplier<List<RunningTask>> tasks,
+            TaskMeter meter,
+            Consumer<Message> leader,
+            InstantSource clock) {
+        this.tasks = tasks;
+        this.meter = meter;
+        this.leader = leader;
+        this.clock = clock;
+    }
+
+    /// Returns at once.
+    public void measure(Message.MeasureUsage request) {
+        Thread.ofVirtual()
+                .name("usage")
+                .start(() -> {
+                    try {
+                        leader.accept(new Message.UsageReport(request.number(), usages(request)));
+                    } catch (InterruptedException _) {
+                        Thread.currentThread().interrupt();
+                    }
+                });
+    }
+
+    private List<Usage> usages(Message.MeasureUsage request) throws InterruptedException {
+        Set<ServiceId> services = Set.copyOf(request.services());
+        Instant latest = clock.instant().minus(request.minAge());
+        Duration window =
+                request.window().compareTo(MAX_WINDOW) > 0 ? MAX_WINDOW : request.window();
+        List<Reading> first =
+                tasks.get().stream()
+                        .filter(task -> services.contains(task.service()))
+                        .filter(task -> request.minAge().isZero() || !task.since().isAfter(latest))
+                        .flatMap(task -> read(task).stream())
+                        .toList();
+        Deadline.in(window).pause(window);
+        List<Usage> each =
+                first.stream()
+                        .flatMap(before ->
+                                read(before.task()).map(after -> between(before, after)).stream())
+                        .toList();
+        return request.byTask()
+                ? each
+                : List.copyOf(
+                        each.stream()
+                                .collect(Collectors.toMap(Usage::service, one -> one, Usage::plus))
+                                .values());
+    }
+
+    private Optional<Reading> read(RunningTask task) {
+        return meter.read(task).map(usage -> new Reading(task, usage, System.nanoTime()));
+    }
+
+    private static Usage between(Reading before, Reading after) {
+        double used = Math.max(0, after.usage().cpuNanos() - before.usage().cpuNanos());
+        long nanoCpus = Math.round(used / Math.max(1, after.atNanos() - before.atNanos()) * 1e9);
+        return new Usage(
+                before.task().service(),
+                before.task().id(),
+                1,
+                nanoCpus,
+                after.usage().memoryBytes());
+    }
+}
