@@ -692,4 +692,12 @@ public sealed interface Message {
             usages = List.copyOf(usages);
         }
     }
+
+    // ---- spot instances ----
+
+    /// ↑ EC2 takes this machine back. Repeated while the notice stands.
+    ///
+    /// @param action `terminate`, `stop` or `hibernate`
+    /// @param at when; null if the notice does not say
+    record SpotNotice(String action, @Nullable Instant at) implements Message {}
 }

@@ -1,5 +1,7 @@
 package belt.model;
 
+import belt.core.spot.SpotLabels;
+import java.util.HashMap;
 import java.util.Map;
 
 /// The desired configuration of a node.
@@ -20,5 +22,26 @@ public record NodeSpec(
 
     public NodeSpec withAvailability(Availability other) {
         return new NodeSpec(name, labels, role, other);
+    }
+
+    /// Drained by the cluster itself.
+    public NodeSpec drainedFor(String reason) {
+        var all = new HashMap<>(labels);
+        all.put(SpotLabels.DRAIN_REASON, reason);
+        return new NodeSpec(name, all, role, Availability.DRAIN);
+    }
+
+    /// Why the cluster has drained it; empty if it has not.
+    public String drainReason() {
+        return labels.getOrDefault(SpotLabels.DRAIN_REASON, "");
+    }
+
+    /// Without the reason of a drain that is over.
+    public NodeSpec withoutOldReason() {
+        var all = new HashMap<>(labels);
+        all.remove(SpotLabels.DRAIN_REASON);
+        return availability == Availability.DRAIN
+                ? this
+                : new NodeSpec(name, all, role, availability);
     }
 }

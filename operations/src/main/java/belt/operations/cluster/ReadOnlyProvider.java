@@ -34,6 +34,11 @@ record ReadOnlyProvider(MachineProvider provider) implements MachineProvider {
     }
 
     @Override
+    public Map<String, String> nodeLabels() {
+        return provider.nodeLabels();
+    }
+
+    @Override
     public Account check() throws InterruptedException {
         return provider.check();
     }

@@ -62,9 +62,11 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
         List<NodeBundle> bundles = bundles();
         List<NodeSummary> nodes = manager.nodes();
         SiteSurvey survey = new SiteSurvey(clusterContext).withMembers(nodes);
+        var labels = new ArrayList<>(NodeProvisioning.nodeLabels(spec.labels()));
         List<Site> sites;
         try (MachineProvider provider = clusterContext.open(type.name(), options, progress)) {
             sites = survey.addPlanned(provider, request, role == JoinRole.MANAGER);
+            provider.nodeLabels().forEach((key, value) -> labels.add(key + "=" + value));
         }
         survey.require();
         if (survey.becomesSeveral()) {
@@ -89,7 +91,7 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
                         manager.rootPem(),
                         bundles,
                         engine,
-                        NodeProvisioning.nodeLabels(spec.labels()),
+                        labels,
                         SysctlProfile.ofCluster(nodes.size() + request.names().size()),
                         operatorScript(spec));
         String ours = script.text(new NodeFileRenderer());

@@ -3,6 +3,7 @@ package belt.operations.node;
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.core.Words;
+import belt.core.spot.SpotLabels;
 import belt.operations.Progress;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.ClusterKeys;
@@ -292,6 +293,16 @@ public final class NodeProvisioning {
                 .toList();
     }
 
+    /// With the one by which a spot instance asks for its notice; at another provider it can only be a copy.
+    static List<String> nodeLabels(Machine machine) {
+        var labels = new ArrayList<>(nodeLabels(machine.labels()));
+        String notices = machine.labels().get(SpotLabels.NOTICES);
+        if (notices != null && machine.provider().equals("aws")) {
+            labels.add(SpotLabels.NOTICES + "=" + notices);
+        }
+        return labels;
+    }
+
     private NodeSpec spec(
             Machine machine,
             WantedNetwork network,
@@ -300,7 +311,7 @@ public final class NodeProvisioning {
             NodeSpec.TlsSource certificate) {
         boolean engine =
                 !MachineLabels.NO_ENGINE.equals(machine.labels().get(MachineLabels.ENGINE));
-        List<String> labels = nodeLabels(machine.labels());
+        List<String> labels = nodeLabels(machine);
         return new NodeSpec(
                 machine.name(),
                 network,

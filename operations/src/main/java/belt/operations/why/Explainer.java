@@ -13,6 +13,7 @@ import belt.core.Nearest;
 import belt.core.Words;
 import belt.core.route.Route;
 import belt.core.scale.Autoscale;
+import belt.core.spot.SpotLabels;
 import belt.operations.invocation.Risks;
 import belt.operations.route.RouteState;
 import belt.operations.route.RouteStates;
@@ -363,6 +364,11 @@ public final class Explainer {
         if (!node.availability().equals("active")) {
             reasons.add("it gets no tasks: its availability is " + node.availability());
             next = "belt node update --availability active " + name;
+        }
+        String drained = node.document().text("Spec", "Labels", SpotLabels.DRAIN_REASON);
+        if (!drained.isEmpty()) {
+            reasons.add("the leader has drained it: " + drained);
+            next = "belt node ps " + name;
         }
         if (node.standing() instanceof NodeSummary.Standing(_, var reachability)
                 && reachability.equals("unreachable")) {

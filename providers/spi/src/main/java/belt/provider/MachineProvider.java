@@ -155,6 +155,11 @@ public interface MachineProvider extends AutoCloseable {
     /// @throws BeltException.Refused `provider.still-has-machines` if machines are left
     void forgetCluster() throws InterruptedException;
 
+    /// Labels that this provider gives each new machine by itself, and that its node must have.
+    default Map<String, String> nodeLabels() {
+        return Map.of();
+    }
+
     /// Closes connections.
     @Override
     default void close() {}

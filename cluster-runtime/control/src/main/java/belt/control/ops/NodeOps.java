@@ -66,7 +66,8 @@ public final class NodeOps {
             }
             requireReachable(node.description());
         }
-        if (commit.of(new Action.SetNodeSpec(id, spec, version)) instanceof TxResult.Conflict) {
+        if (commit.of(new Action.SetNodeSpec(id, spec.withoutOldReason(), version))
+                instanceof TxResult.Conflict) {
             throw SwarmTexts.outOfSequence();
         }
     }

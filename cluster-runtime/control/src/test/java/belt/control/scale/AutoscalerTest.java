@@ -163,6 +163,7 @@ class AutoscalerTest {
     @Test
     void aFailedUpdateRollsBackWithThePresentReplicas() throws InterruptedException {
         ServiceId id = services.create(web("hello", 1, null));
+        cluster.settle();
         cluster.crashingImages.add("broken");
         update(
                 id,

@@ -9,6 +9,7 @@ import belt.control.dispatcher.ManagerDirectory;
 import belt.control.https.Https;
 import belt.control.image.ImageTracker;
 import belt.control.ops.NodeAttachments;
+import belt.control.ops.SpotDrain;
 import belt.control.push.InfluxPush;
 import belt.control.roles.RaftMembership;
 import belt.control.roles.Roles;
@@ -30,6 +31,7 @@ public final class LeaderRole implements AutoCloseable {
     private final LogBroker logs = new LogBroker();
     private final RaftMembership membership;
     private final NodeAttachments attachments;
+    private final SpotDrain spot;
     private final InfluxPush push;
     private final Https https;
     private final ImageTracker images;
@@ -47,6 +49,7 @@ public final class LeaderRole implements AutoCloseable {
         this.dispatcher = new Dispatcher(store, proposer, managers, logs, dispatching, clock);
         this.attachments = new NodeAttachments(store, proposer);
         this.roles = new Roles(store, proposer, membership, self);
+        this.spot = new SpotDrain(store, proposer);
         this.push = new InfluxPush(store, clock);
         this.https = new Https(store, proposer, clock);
         this.images = new ImageTracker(store, clock);
@@ -81,6 +84,10 @@ public final class LeaderRole implements AutoCloseable {
     /// As {@link ControlLoops#findScalingState}.
     public Optional<String> findScalingState(ServiceId service) {
         return loops.findScalingState(service);
+    }
+
+    public SpotDrain spot() {
+        return spot;
     }
 
     public Roles roles() {

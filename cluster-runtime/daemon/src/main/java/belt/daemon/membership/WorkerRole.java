@@ -8,6 +8,7 @@ import belt.agent.image.ImageExchange;
 import belt.agent.image.NodeImages;
 import belt.agent.journal.FileJournal;
 import belt.agent.network.AttachmentRequests;
+import belt.agent.spot.SpotNotices;
 import belt.agent.task.LocalNode;
 import belt.agent.timer.SharedTimer;
 import belt.agent.usage.TaskMeter;
@@ -61,6 +62,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     private final CertificateRenewal renewal;
     private final UsageReporter usage;
     private final UsageTotals totals;
+    private final Optional<SpotNotices> spot;
     private final AtomicReference<@Nullable ManagerPeer> announcing = new AtomicReference<>();
     private final AtomicReference<@Nullable CompletableFuture<String>> raftLeft =
             new AtomicReference<>();
@@ -98,6 +100,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         TaskMeter meter = runtime.meter();
         this.usage = new UsageReporter(agent::running, meter, this::send, clock);
         this.totals = new UsageTotals(agent::running, meter);
+        this.spot = SpotNotices.of(config.labels(), this::send);
         this.renewal =
                 new CertificateRenewal(
                         owner.identity(),
@@ -119,6 +122,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         runtime.images().ifPresent(images -> images.join(activeRole.membership(config, client)));
         activeRole.agent.start();
         activeRole.renewal.start();
+        activeRole.spot.ifPresent(SpotNotices::start);
         return activeRole;
     }
 
@@ -355,6 +359,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     public void close() {
         closed = true;
         runtime.images().ifPresent(NodeImages::leave);
+        spot.ifPresent(SpotNotices::close);
         agent.close();
         journal.close();
         timer.close();

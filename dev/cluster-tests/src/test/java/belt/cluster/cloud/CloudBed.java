@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /// Fakes of EC2, DigitalOcean and Hetzner that boot real hosts, an office, and an operator outside of them all: this process
 /// and its children. Needs root and `dev/isolated`. Used by one thread.
 public final class CloudBed {
+    /// Where a spot instance asks for its notice: its own loopback, on which a test may start a mock.
+    private static final String METADATA = "http://127.0.0.1:1338";
+
     /// The operator's address, as machines see it.
     public static final String OPERATOR = Laptop.PUBLIC_ADDRESS;
 
@@ -54,27 +57,21 @@ public final class CloudBed {
                         Datacentre.open(ground, Wiring.DIGITALOCEAN, ocean::guests),
                         Datacentre.open(ground, Wiring.HETZNER, hetzner::guests));
         environment =
-                Map.of(
-                        "AWS_ENDPOINT_URL_EC2",
-                        laptop.publish(ec2.endpoint()).toString(),
-                        "AWS_ACCESS_KEY_ID",
-                        FakeEc2.ACCESS_KEY,
-                        "AWS_SECRET_ACCESS_KEY",
-                        "secret",
-                        "DIGITALOCEAN_API_URL",
-                        laptop.publish(ocean.endpoint()).toString(),
-                        "DIGITALOCEAN_ACCESS_TOKEN",
-                        FakeDigitalOcean.TOKEN,
-                        "HCLOUD_ENDPOINT",
-                        laptop.publish(hetzner.endpoint()).toString(),
-                        "HCLOUD_TOKEN",
-                        FakeHetzner.TOKEN,
-                        "BELT_ADDRESS_URL",
-                        Services.OWN_ADDRESS,
-                        "NO_PROXY",
-                        "*",
-                        "no_proxy",
-                        "*");
+                Map.ofEntries(
+                        Map.entry(
+                                "AWS_ENDPOINT_URL_EC2", laptop.publish(ec2.endpoint()).toString()),
+                        Map.entry("BELT_AWS_METADATA_ENDPOINT", METADATA),
+                        Map.entry("AWS_ACCESS_KEY_ID", FakeEc2.ACCESS_KEY),
+                        Map.entry("AWS_SECRET_ACCESS_KEY", "secret"),
+                        Map.entry(
+                                "DIGITALOCEAN_API_URL",
+                                laptop.publish(ocean.endpoint()).toString()),
+                        Map.entry("DIGITALOCEAN_ACCESS_TOKEN", FakeDigitalOcean.TOKEN),
+                        Map.entry("HCLOUD_ENDPOINT", laptop.publish(hetzner.endpoint()).toString()),
+                        Map.entry("HCLOUD_TOKEN", FakeHetzner.TOKEN),
+                        Map.entry("BELT_ADDRESS_URL", Services.OWN_ADDRESS),
+                        Map.entry("NO_PROXY", "*"),
+                        Map.entry("no_proxy", "*"));
     }
 
     /// @param clone the clone of belt

@@ -78,6 +78,10 @@ final class AwsOptions {
                                     "prices",
                                     "file with prices: REGION TYPE DOLLARS-AN-HOUR a line")
                             .env("BELT_AWS_PRICES"),
+                    ProviderOption.of(
+                                    "metadata-endpoint",
+                                    "where spot instances ask for their interruption notice")
+                            .env("BELT_AWS_METADATA_ENDPOINT"),
                     of("retries", "how often a call that failed is tried").usually("5"),
                     of("endpoint", "address of the API, for compatible clouds")
                             .env("AWS_ENDPOINT_URL_EC2", "AWS_ENDPOINT_URL", "AWS_ENDPOINT"),

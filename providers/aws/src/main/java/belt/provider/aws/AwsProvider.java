@@ -84,6 +84,11 @@ final class AwsProvider implements MachineProvider {
     }
 
     @Override
+    public Map<String, String> nodeLabels() {
+        return settings.nodeLabels();
+    }
+
+    @Override
     public ProviderType type() {
         return type;
     }

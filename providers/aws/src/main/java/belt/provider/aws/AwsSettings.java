@@ -1,5 +1,6 @@
 package belt.provider.aws;
 
+import belt.core.spot.SpotLabels;
 import belt.provider.ProviderOptions;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -8,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// The parsed and checked options.
 ///
@@ -30,6 +32,10 @@ record AwsSettings(
         List<String> adminCidrs,
         Map<String, String> tags,
         Prices prices) {
+    private static final String METADATA = "http://169.254.169.254";
+    private static final Pattern AWS_HOST =
+            Pattern.compile(".+\\.(amazonaws\\.com(\\.cn)?|api\\.aws)");
+
     /// A port to open.
     record Port(int number, String protocol) {}
 
@@ -78,6 +84,11 @@ record AwsSettings(
             options.has(each);
         }
         options.find("spot-price").ifPresent(this::checkPrice);
+        if (!options.get("metadata-endpoint", METADATA)
+                .matches("http://([\\w.-]{1,200}|\\[[\\p{XDigit}:]{2,39}])(:\\d{1,5})?/?")) {
+            throw options.bad(
+                    "metadata-endpoint", "it is an address without a path: http://127.0.0.1:1338");
+        }
         if (options.find("keypair-name").isPresent() && options.find("ssh-keypath").isEmpty()) {
             throw options.bad("ssh-keypath", "keypair-name needs it: the private key of that pair");
         }
@@ -144,6 +155,18 @@ record AwsSettings(
 
     boolean spot() {
         return options.has("request-spot-instance");
+    }
+
+    /// What makes a spot instance ask for its notice. The usual address holds only for machines that AWS itself has made.
+    Map<String, String> nodeLabels() {
+        if (!spot() || options.get("http-endpoint", "enabled").equals("disabled")) {
+            return Map.of();
+        }
+        boolean aws = endpoint.map(uri -> AWS_HOST.matcher(uri.getHost()).matches()).orElse(true);
+        return options.find("metadata-endpoint")
+                .or(() -> Optional.of(METADATA).filter(_ -> aws))
+                .map(address -> Map.of(SpotLabels.NOTICES, address))
+                .orElse(Map.of());
     }
 
     boolean privateAddress() {

@@ -2,6 +2,7 @@ package belt.provider.aws;
 
 import belt.core.BeltException;
 import belt.core.Nearest;
+import belt.core.spot.SpotLabels;
 import belt.provider.Batch;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
@@ -57,7 +58,7 @@ final class Planner {
             List<MachineSpec> specs, @Nullable Price price, CreatePlan.Platform platform) {}
 
     CreatePlan plan(CreateRequest request, Set<String> existing) throws InterruptedException {
-        MachineSpec spec = withUserData(request.spec());
+        MachineSpec spec = withNodeLabels(withUserData(request.spec()));
         Tags.check(spec, settings);
         settings.options().requireReadable("ssh-keypath");
         request.names().forEach(Planner::checkName);
@@ -86,6 +87,14 @@ final class Planner {
                 TOGETHER,
                 notes(sites),
                 sites.values().stream().map(Site::platform).findAny());
+    }
+
+    /// A machine that replaces a spot instance has that one's labels, and need not be one itself.
+    private MachineSpec withNodeLabels(MachineSpec spec) {
+        var labels = new HashMap<>(spec.labels());
+        labels.remove(SpotLabels.NOTICES);
+        labels.putAll(settings.nodeLabels());
+        return spec.withLabels(labels);
     }
 
     /// Adds the file of docker-machine's flag if no user data is given.

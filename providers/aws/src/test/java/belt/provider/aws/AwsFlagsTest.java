@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
 import belt.core.Outcome;
+import belt.core.spot.SpotLabels;
 import belt.provider.Batch;
 import belt.provider.CreatePlan;
 import belt.provider.CreateRequest;
@@ -24,10 +25,13 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// docker-machine's flags and variables keep their meaning.
 class AwsFlagsTest {
@@ -117,6 +121,37 @@ class AwsFlagsTest {
                 .doesNotContainKey("InstanceMarketOptions.MarketType");
         assertThat(sent.get("KeyName")).startsWith("belt-demo-");
         assertThat(bed.ec2().keysAndGroups(HOME)).contains("belt-demo");
+    }
+
+    /// Only plans: no machine is started, and nothing is sent to the address.
+    @ParameterizedTest
+    @CsvSource({
+        "true, enabled, http://127.0.0.1:1338, true",
+        "false, enabled, http://127.0.0.1:1338, false",
+        "true, disabled, http://127.0.0.1:1338, false",
+        "true, enabled, , false"
+    })
+    void onlyASpotInstanceIsToldWhereToAskAndAtAnotherEndpointOnlyByTheOption(
+            String spot, String service, @Nullable String address, boolean told)
+            throws InterruptedException {
+        var options =
+                new HashMap<>(Map.of("request-spot-instance", spot, "http-endpoint", service));
+        if (address != null) {
+            options.put("metadata-endpoint", address);
+        }
+        Map<String, String> expected =
+                told ? Map.of(SpotLabels.NOTICES, "http://127.0.0.1:1338") : Map.of();
+        var copied = Ec2Bed.spec().withLabels(Map.of(SpotLabels.NOTICES, "http://127.0.0.1:1"));
+        try (MachineProvider provider = bed.open(options)) {
+            assertThat(provider.nodeLabels()).isEqualTo(expected);
+            assertThat(
+                            provider.plan(CreateRequest.of(List.of("a"), copied))
+                                    .batches()
+                                    .getFirst()
+                                    .spec()
+                                    .labels())
+                    .isEqualTo(expected);
+        }
     }
 
     @Test
@@ -234,6 +269,7 @@ class AwsFlagsTest {
                 List.of(
                         Map.of("root-size", "big"),
                         Map.of("spot-price", "-1"),
+                        Map.of("metadata-endpoint", "127.0.0.1/latest"),
                         Map.of("http-tokens", "maybe"),
                         Map.of("http-put-response-hop-limit", "0"),
                         Map.of("tags", "one,two,three"),

@@ -128,6 +128,9 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
                     Words.of(before.spec().role()),
                     Words.of(after.spec().role()));
             changed(attributes, "state", state(before, leading), state(after, leading));
+            if (before.spec().drainReason().isEmpty() && !after.spec().drainReason().isEmpty()) {
+                attributes.put(REASON, after.spec().drainReason());
+            }
         }
         return Optional.of(
                 new ClusterEvent("node", action(before, after), present.id().value(), attributes));
