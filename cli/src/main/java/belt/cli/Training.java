@@ -2,6 +2,7 @@ package belt.cli;
 
 import belt.cli.term.Io;
 import belt.cli.term.Terminals;
+import belt.operations.state.Workspace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,13 +14,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /// The training runs from which the build makes the AOT caches: the commands that should start fast, in one process, in
 /// a folder of its own. There are three, because a command loads everything in the cache that it uses: a small one for
 /// commands that only print, one for commands that only read records (argument `records`), and one for commands that
-/// talk to machines (`journey`). Nothing here may need root, a network or a terminal. A new command that people type
+/// talk to machines (`journey`). Nothing here may need root, a terminal, or a network beyond loopback. A new command that people type
 /// often belongs here.
 final class Training {
     private static final List<List<String>> COMMANDS =
@@ -64,6 +66,24 @@ final class Training {
                     List.of("service", "ls"),
                     List.of("up", "--plan", "belt.yaml"));
 
+    /// The same machine as a {@link TrainingManager}.
+    private static final List<List<String>> WITH_MANAGER =
+            List.of(
+                    List.of("node", "ls"),
+                    List.of("service", "ls"),
+                    List.of("why", "web"),
+                    List.of("stack", "deploy", "--plan", "--resolve-image", "never", "demo"));
+
+    private static final String COMPOSE =
+            """
+            services:
+              web:
+                build: {context: ., dockerfile_inline: FROM scratch}
+                ports: ["8080:80"]
+                environment: {NAME: web}
+                deploy: {replicas: 2, update_config: {order: start-first}}
+            """;
+
     /// Commands on a recorded cloud machine, without requests to the provider. None of them fails or makes the JVM
     /// generate classes, since every command that uses the cache would load the classes for that.
     private static final List<List<String>> RECORDS =
@@ -94,6 +114,7 @@ final class Training {
                 String kind = args.length > 0 ? args[0] : "";
                 if (kind.equals("journey")) {
                     JOURNEY.forEach(words -> limited(words, io(directory, Terminals.NONE)));
+                    withManager(directory);
                 } else if (kind.equals("records")) {
                     records(directory);
                 }
@@ -108,6 +129,18 @@ final class Training {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void withManager(Path directory) throws IOException {
+        Files.writeString(directory.resolve("compose.yaml"), COMPOSE);
+        try (var manager = new TrainingManager(Workspace.find(directory).require("demo"))) {
+            Io io =
+                    io(
+                            directory,
+                            Terminals.NONE,
+                            Map.of("BELT_API_PORT", Integer.toString(manager.port())));
+            WITH_MANAGER.forEach(words -> limited(words, io));
         }
     }
 
@@ -139,6 +172,12 @@ final class Training {
     }
 
     private static Io io(Path directory, Terminals terminals) {
+        return io(directory, terminals, Map.of());
+    }
+
+    private static Io io(Path directory, Terminals terminals, Map<String, String> more) {
+        var variables = new HashMap<>(more);
+        variables.put("HOME", directory.toString());
         var nowhere =
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         return new Io(
@@ -146,7 +185,7 @@ final class Training {
                 nowhere,
                 nowhere,
                 terminals,
-                Map.of("HOME", directory.toString()),
+                variables,
                 directory,
                 directory,
                 InstantSource.system(),

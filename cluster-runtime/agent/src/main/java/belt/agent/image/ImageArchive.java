@@ -11,30 +11,43 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Between the store and archives as `docker save` writes them.
 final class ImageArchive {
     private static final String MANIFEST = "manifest.json";
     private static final int MAX_FILES = 10_000;
 
+    /// For engines before 1.10.
+    private static final Pattern FOR_OLD_ENGINES = Pattern.compile(".*/(VERSION|json)");
+
+    /// The names that an engine derives from the content of a layer and of those below it.
+    static final Pattern LAYER =
+            Pattern.compile("[0-9a-f]{64}/layer\\.tar|blobs/sha256/[0-9a-f]{64}");
+
     private ImageArchive() {}
 
     /// Stores the one image of an archive, which may be compressed with gzip. Layers are found by their content, so the layouts of
     /// all engines are alike here.
-    static ImageStore.Stored read(InputStream archive, ImageStore store) throws IOException {
+    ///
+    /// @param digests gets those of its files, by name. Files that it names already are not read again if the store has their blobs
+    static ImageStore.Stored read(
+            InputStream archive, ImageStore store, Map<String, String> digests) throws IOException {
         var tar = new TarInput(Blobs.unpacked(archive));
-        var digests = new HashMap<String, String>();
+        int files = 0;
         for (Optional<String> name = tar.nextFile(); name.isPresent(); name = tar.nextFile()) {
-            if (digests.size() == MAX_FILES) {
+            if (files++ == MAX_FILES) {
                 throw new IOException("it has more than " + MAX_FILES + " files");
             }
-            if (!name.get().matches(".*/(VERSION|json)")) { // for engines before 1.10
-                digests.put(name.get().replaceFirst("^\\./", ""), store.blobs().add(tar));
+            String file = name.get().replaceFirst("^\\./", "");
+            String known = digests.get(file);
+            if (!FOR_OLD_ENGINES.matcher(file).matches()
+                    && (known == null || !store.blobs().has(known))) {
+                digests.put(file, store.blobs().add(tar));
             }
         }
         String manifest = digests.get(MANIFEST);

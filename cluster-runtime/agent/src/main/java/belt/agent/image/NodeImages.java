@@ -36,6 +36,9 @@ public final class NodeImages {
     private final KeyedLocks loads = new KeyedLocks();
     private volatile @Nullable Member member;
 
+    /// The digests of layers by their names in the engine's archives: most layers of a build are those of the last one.
+    private volatile Map<String, String> savedLayers = Map.of();
+
     private record Member(ImageExchange exchange, Thread collector) {}
 
     public NodeImages(DockerEngine engine, Path folder, InstantSource clock) {
@@ -157,9 +160,20 @@ public final class NodeImages {
 
     private String adopt(String id) throws IOException, InterruptedException {
         ImageStore store = exchange().store();
-        return store.find(id).isPresent()
-                ? id
-                : engine.images().save(id, archive -> ImageArchive.read(archive, store)).digest();
+        if (store.find(id).isPresent()) {
+            return id;
+        }
+        var files = new HashMap<>(savedLayers);
+        String digest =
+                engine.images()
+                        .save(id, archive -> ImageArchive.read(archive, store, files))
+                        .digest();
+        files.entrySet()
+                .removeIf(file ->
+                        !ImageArchive.LAYER.matcher(file.getKey()).matches()
+                                || !store.blobs().has(file.getValue()));
+        savedLayers = Map.copyOf(files);
+        return digest;
     }
 
     /// Keeps the image of an archive. The engine does not see it until a task needs it.
@@ -168,7 +182,7 @@ public final class NodeImages {
     public String add(InputStream archive) throws InterruptedException {
         return using(
                 NodeImageProblem.BAD_ARCHIVE,
-                () -> ImageArchive.read(archive, exchange().store()).digest());
+                () -> ImageArchive.read(archive, exchange().store(), new HashMap<>()).digest());
     }
 
     /// Gives a pinned image its name, on a manager, which fetches it if another node has it.

@@ -1,0 +1,90 @@
+package belt.cli;
+
+import belt.client.Credentials;
+import belt.operations.cluster.ClusterKeys;
+import belt.operations.state.ClusterState;
+import belt.pki.OperatorCa;
+import belt.pki.Pem;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLServerSocket;
+
+/// Answers on loopback as the manager of an empty cluster, so that a {@link Training} run loads TLS and what follows a first answer.
+final class TrainingManager implements AutoCloseable {
+    private static final Pattern LISTS =
+            Pattern.compile(
+                    "GET \\S*/(nodes|services|tasks|networks|secrets|configs|images|claims)(\\?\\S*)? .*");
+
+    private final SSLServerSocket server;
+
+    /// @param cluster gets an operator CA
+    TrainingManager(ClusterState cluster) throws IOException {
+        OperatorCa ca = new ClusterKeys(cluster, InstantSource.system()).operatorCa();
+        KeyPair keys = OperatorCa.newKeyPair();
+        Path folder = Files.createDirectories(cluster.folder().resolve("training"));
+        Files.writeString(folder.resolve("ca.pem"), ca.rootPem());
+        Files.writeString(
+                folder.resolve("cert.pem"),
+                ca.server(keys.getPublic(), "node1", List.of("127.0.0.1")).pem());
+        Files.writeString(folder.resolve("key.pem"), Pem.of(keys.getPrivate()).reveal());
+        server =
+                (SSLServerSocket)
+                        Credentials.read(folder)
+                                .context()
+                                .getServerSocketFactory()
+                                .createServerSocket(0, 0, InetAddress.getLoopbackAddress());
+        server.setNeedClientAuth(true);
+        Thread.ofPlatform().daemon().start(this::accept);
+    }
+
+    int port() {
+        return server.getLocalPort();
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                Socket socket = server.accept();
+                Thread.ofPlatform().daemon().start(() -> serve(socket));
+            }
+        } catch (IOException _) {
+            // it was closed
+        }
+    }
+
+    private static void serve(Socket socket) {
+        try (socket) {
+            var lines =
+                    new BufferedReader(
+                            new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+            for (String request = lines.readLine(); request != null; request = lines.readLine()) {
+                for (String header = request; header != null && !header.isEmpty(); ) {
+                    header = lines.readLine();
+                }
+                String body = LISTS.matcher(request).matches() ? "[]" : "{}";
+                socket.getOutputStream()
+                        .write(
+                                ("HTTP/1.1 200 OK\r\nSwarm: active/manager\r\nContent-Length: 2\r\n\r\n"
+                                                + body)
+                                        .getBytes(StandardCharsets.UTF_8));
+            }
+        } catch (IOException _) {
+            // the command has ended
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+    }
+}
