@@ -63,8 +63,8 @@ class GroupsIT extends SharedCluster {
         long killed = System.nanoTime();
         sh.ok("belt machine kill -y pool1");
         sh.await(
-                "grep -c 'adds pool1' decisions; belt why pool_web",
-                "1\npool_web: 1 of 1 task runs.*");
+                NODES + "; belt why pool_web",
+                "manager1 Ready pool2 Ready\nmanager1 pool2\npool_web: 1 of 1 task runs.*");
         System.out.printf(
                 "whole again after %d s%n",
                 TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - killed));

@@ -56,7 +56,7 @@ class SimulatedGroupsIT {
                 api swarm | python3 -c '
                 import json, sys
                 cluster = json.load(sys.stdin)
-                cluster["Spec"].setdefault("Labels", {})["belt.autoscale.rules"] = sys.argv[1]
+                cluster["Spec"].setdefault("Labels", {})["belt.groups.rules"] = sys.argv[1]
                 json.dump(cluster["Spec"], open("spec", "w"))
                 print(cluster["Version"]["Index"])' '%s' >version
                 api "swarm/update?version=$(<version)" --json @spec

@@ -135,6 +135,11 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
         return spec.userData().startsWith("#!") ? spec.userData() : "";
     }
 
+    /// Gives the managers the bundles now, so that later machines need not wait for that.
+    public void prepare() throws InterruptedException {
+        shelve(Apis.of(clusterContext).manager().client().nodes(), bundles());
+    }
+
     /// Those that joining machines may get.
     public List<NodeBundle> bundles() {
         NodeBundles known = NodeBundles.of(clusterContext.environment());

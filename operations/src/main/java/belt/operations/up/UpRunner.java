@@ -9,6 +9,7 @@ import belt.operations.cluster.Nodes;
 import belt.operations.clusterfile.ClusterFile;
 import belt.operations.firewall.KeptRules;
 import belt.operations.firewall.SiteRules;
+import belt.operations.join.JoinUserData;
 import belt.operations.machine.Cost;
 import belt.operations.machine.MachineOperations;
 import belt.operations.machine.OutcomeSummary;
@@ -186,7 +187,12 @@ public final class UpRunner {
                 new KeptRules(clusterContext).apply(change);
                 new SiteRules(clusterContext).remember(managers);
             }
-            case UpStep.SetGroups(var rules, _) -> GroupsPart.store(rules, changes.manager());
+            case UpStep.SetGroups(var rules, _) -> {
+                if (!rules.groups().isEmpty()) {
+                    new JoinUserData(clusterContext, progress).prepare();
+                }
+                GroupsPart.store(rules, changes.manager());
+            }
             case UpStep.RunController(var rules, var managers) ->
                     new ControllerService(clusterContext, rules)
                             .install(machines(managers), changes, progress);

@@ -2,7 +2,7 @@ package belt.core.group;
 
 /// The labels of the cluster in which `belt up` and the controller of groups keep their state.
 public final class GroupLabels {
-    public static final String PREFIX = "belt.autoscale.";
+    private static final String PREFIX = "belt.groups.";
 
     /// The groups and the controller's settings, as the file has them.
     public static final String RULES = PREFIX + "rules";
