@@ -43,9 +43,9 @@ class AutoscaleTest {
             assertThat(nodes.api().requireService("shop_web").labels()).doesNotContainKey("team");
 
             run.belt(0, "top");
-            assertThat(run.out).containsPattern("shop_web +4 +0.00 +40MiB +2 to 4");
+            assertThat(run.out).containsPattern("shop_web\t4\t0.00\t40MiB\t2 to 4");
             run.belt(0, "top", "shop_web");
-            assertThat(run.out).containsPattern("shop_web.1 +node. +0.00 +20MiB");
+            assertThat(run.out).containsPattern("shop_web.1\tnode.\t0.00\t20MiB");
             String reason = "load too high for 3s: a task uses 20MiB of memory (target 5MiB)";
             run.belt(0, "events", "--since", "1h", "--until", "0s");
             assertThat(run.out).contains("service shop_web: replicas 2 → 4; " + reason);
@@ -62,6 +62,8 @@ class AutoscaleTest {
             run.belt(2, "service", "scale", "shop_web=9");
             assertThat(run.err)
                     .contains("has 2 to 4 replicas by its load, not 9", "belt.autoscale.max=9");
+            run.belt(2, "service", "update", "--replicas", "1", "shop_web");
+            assertThat(run.err).contains("belt.autoscale.min=1");
             run.belt(0, "service", "scale", "shop_web=0");
             deploy(run, 0, FILE);
             nodes.awaitRunning("shop_web", 2);

@@ -97,6 +97,9 @@ class MessageCodecTest {
                         "KeepImage",
                         "ReadBlob",
                         "BlobPart",
-                        "BlobDamaged");
+                        "BlobDamaged",
+                        "MeasureUsage",
+                        "UsageReport",
+                        "SpotNotice");
     }
 }

@@ -65,7 +65,7 @@ class AutoscaleIT extends SharedCluster {
         sh.await(REPLICAS, "plain 2/2 shop_web 3/3");
         sh.await(
                 "belt top shop_web",
-                "NAME[^\n]*(\nshop_web.. +node1 +0\\.(0[5-9]|1\\d) +[\\d.]+[KM]iB){3}");
+                "NAME[^\n]*(\nshop_web..\tnode1\t0\\.(0[5-9]|1\\d)\t[\\d.]+[KM]iB){3}");
         sh.await("belt why shop_web", ".*it would grow, but is at its max.*");
         assertThat(sh.ok("belt stack deploy --resolve-image never shop")).contains("nothing to do");
         assertThat(

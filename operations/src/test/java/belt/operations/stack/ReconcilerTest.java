@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ServiceDocument;
 import belt.client.ServiceField;
+import belt.core.scale.Autoscale;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -68,5 +69,37 @@ class ReconcilerTest {
                                         AppliedService.of(Set.of("command"), running("rm", "a b")))
                                 .changes())
                 .containsExactly("command rm 'a b' → rm a b");
+    }
+
+    private static ServiceDocument scaled(long replicas, String max) {
+        return running()
+                .withReplicas(replicas)
+                .with(
+                        ServiceField.LABELS,
+                        Map.of(Autoscale.PREFIX + "max", max, Autoscale.PREFIX + "cpus", "1"));
+    }
+
+    private static long afterUp(
+            ServiceDocument live, ServiceDocument file, ServiceDocument lastFile) {
+        Set<String> given = Set.of("replicas");
+        return Reconciler.shared(live, file, given, AppliedService.of(given, lastFile))
+                .spec()
+                .replicas();
+    }
+
+    @Test
+    void replicasThatFollowTheLoadStayWithinTheNewBounds() {
+        assertThat(Reconciler.owned(scaled(7, "9"), scaled(2, "9"), Map.of()).changes()).isEmpty();
+        assertThat(Reconciler.owned(scaled(7, "9"), scaled(2, "5"), Map.of()).spec().replicas())
+                .isEqualTo(5);
+        assertThat(Reconciler.owned(scaled(7, "9"), scaled(0, "9"), Map.of()).spec().replicas())
+                .isZero();
+        assertThat(afterUp(scaled(7, "9"), scaled(2, "9"), scaled(2, "9"))).isEqualTo(7);
+        assertThat(afterUp(scaled(7, "9"), running(), running()))
+                .as("labels set by hand")
+                .isEqualTo(7);
+        assertThat(afterUp(scaled(7, "9"), running(), scaled(2, "9")))
+                .as("the file has dropped them")
+                .isEqualTo(1);
     }
 }

@@ -30,7 +30,7 @@ final class ServiceScale implements Command {
                 .example("belt service scale web=4", "four tasks")
                 .example("belt service scale -d web=4 api=2", "two services, without waiting")
                 .note(
-                        "A service that is scaled by its load goes on from this number, which must be within its bounds. With 0 it stays stopped.");
+                        "A service that is scaled by its load continues from this number, which must be within its bounds. With 0 it stays stopped.");
     }
 
     @Override
@@ -49,10 +49,10 @@ final class ServiceScale implements Command {
         ClusterClient client = apis.manager().client();
         var services = new LinkedHashMap<String, ServiceSummary>();
         for (String name : specs.keySet()) { // check all before changing the first
-            services.put(
-                    name,
-                    requireWithinBounds(
-                            requireReplicated(client, name), specs.getOrDefault(name, 0L)));
+            ServiceSummary service = requireReplicated(client, name);
+            requireWithinBounds(
+                    new ServiceDocument(service.spec()).withReplicas(specs.getOrDefault(name, 0L)));
+            services.put(name, service);
         }
         return Execution.of(
                         call,
@@ -107,8 +107,10 @@ final class ServiceScale implements Command {
         return service;
     }
 
-    private static ServiceSummary requireWithinBounds(ServiceSummary service, long replicas) {
-        Autoscale scale = new ServiceDocument(service.spec()).autoscale().orElse(null);
+    /// The cluster would take the nearest bound, and not the number that the operator has typed.
+    static void requireWithinBounds(ServiceDocument service) {
+        long replicas = service.replicas();
+        Autoscale scale = service.autoscale().orElse(null);
         if (scale != null && scale.bounded(replicas) != replicas) {
             throw new BeltException.InvalidInput(
                             CliProblem.BAD_ARGUMENTS,
@@ -125,6 +127,5 @@ final class ServiceScale implements Command {
                                     + " "
                                     + service.name());
         }
-        return service;
     }
 }

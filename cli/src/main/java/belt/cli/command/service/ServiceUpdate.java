@@ -10,6 +10,7 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.PublishedPort;
+import belt.client.ServiceDocument;
 import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
@@ -93,7 +94,9 @@ final class ServiceUpdate implements Command {
         ServiceSummary seen = ServiceNames.require(client, name);
         JsonObject spec =
                 call.has(rollback)
-                        ? seen.document().object("PreviousSpec")
+                        ? new ServiceDocument(seen.document().object("PreviousSpec"))
+                                .keepingScaled(seen.desired())
+                                .json()
                         : changed(call, client, seen, seen.spec());
         return Execution.of(call, planned(seen, spec))
                 .binding(List.of(seen.id(), spec.object(ServiceField.task())))
@@ -154,6 +157,9 @@ final class ServiceUpdate implements Command {
         labels.putAll(KeyValues.of(call.get(labelAdd)));
         spec.put(labels, "Labels");
         flags.apply(call, spec);
+        if (flags.replicas(call).isPresent()) {
+            ServiceScale.requireWithinBounds(new ServiceDocument(spec));
+        }
         lists.apply(
                 call,
                 spec,

@@ -3,7 +3,6 @@ package belt.agent.usage;
 import belt.agent.exec.ExecExecutor;
 import belt.agent.task.RunningTask;
 import belt.linux.CgroupLayout;
-import belt.linux.CgroupUsage;
 import belt.linux.MountTable;
 import java.nio.file.Path;
 import java.util.Optional;

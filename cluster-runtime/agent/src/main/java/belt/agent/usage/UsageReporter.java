@@ -3,7 +3,6 @@ package belt.agent.usage;
 import belt.agent.task.RunningTask;
 import belt.api.Message;
 import belt.core.Deadline;
-import belt.linux.CgroupUsage;
 import belt.model.ServiceId;
 import belt.model.Usage;
 import java.time.Duration;

@@ -1,7 +1,6 @@
 package belt.agent.usage;
 
 import belt.agent.task.RunningTask;
-import belt.linux.CgroupUsage;
 import belt.model.TaskId;
 import java.util.Collections;
 import java.util.HashMap;

@@ -3,7 +3,6 @@ package belt.agent.usage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.agent.task.RunningTask;
-import belt.linux.CgroupUsage;
 import belt.model.ContainerStatus;
 import belt.model.ServiceId;
 import belt.model.TaskId;

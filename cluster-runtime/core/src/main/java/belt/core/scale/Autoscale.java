@@ -35,8 +35,8 @@ public record Autoscale(
     private static final long MAX_REPLICAS = 1_000_000;
     private static final Duration UP_AFTER = Duration.ofSeconds(30);
     private static final Duration DOWN_AFTER = Duration.ofMinutes(5);
-    private static final Duration SHORTEST = Duration.ofSeconds(3);
-    private static final Duration LONGEST = Duration.ofHours(6);
+    private static final Duration MIN_DELAY = Duration.ofSeconds(3);
+    private static final Duration MAX_DELAY = Duration.ofHours(6);
     private static final Duration MAX_PERIOD = Duration.ofSeconds(10);
     private static final String DECIMAL = "\\d{1,4}(\\.\\d{1,9})?|\\.\\d{1,9}";
 
@@ -69,7 +69,7 @@ public record Autoscale(
                             + "max, not a global one or a job");
         }
         long max = read(given, "max", 0L, text -> count(text, MAX_REPLICAS, ""));
-        Duration up = read(given, "up_after", UP_AFTER, text -> delay(text, SHORTEST));
+        Duration up = read(given, "up_after", UP_AFTER, text -> delay(text, MIN_DELAY));
         return Optional.of(
                 new Autoscale(
                         read(given, "min", 1L, text -> count(text, max, ", which is max")),
@@ -137,14 +137,14 @@ public record Autoscale(
 
     private static Duration delay(String text, Duration least) {
         String wanted =
-                "not a time from " + Durations.text(least) + " to " + LONGEST.toHours() + "h";
+                "not a time from " + Durations.text(least) + " to " + MAX_DELAY.toHours() + "h";
         Duration delay;
         try {
             delay = Durations.parse(text);
         } catch (BeltException.InvalidInput e) {
             throw new IllegalArgumentException(wanted, e);
         }
-        if (delay.compareTo(least) < 0 || delay.compareTo(LONGEST) > 0) {
+        if (delay.compareTo(least) < 0 || delay.compareTo(MAX_DELAY) > 0) {
             throw new IllegalArgumentException(wanted);
         }
         return delay;
@@ -160,7 +160,7 @@ public record Autoscale(
         }
         if (grant.limit() > 0 && target > grant.limit() * (1 - TOLERANCE)) {
             throw new IllegalArgumentException(
-                    "more than 90% of a task's limit: its use could never be far enough above that");
+                    "more than nine tenths of a task's limit: its use could never be far enough above that");
         }
         return target;
     }
@@ -180,7 +180,7 @@ public record Autoscale(
     private static long cpus(String text) {
         if (!text.matches(DECIMAL)) {
             throw new IllegalArgumentException(
-                    "neither a percentage nor a number of processors, as in 70% or 0.5");
+                    "neither a percentage nor a number of processors, as in 0.5 or 70%");
         }
         if (!text.contains(".") && Integer.parseInt(text) > MAX_WHOLE_CPUS) {
             throw new IllegalArgumentException(
@@ -198,7 +198,7 @@ public record Autoscale(
     private static long memory(String text) {
         if (!ByteSize.isSize(text) || ByteSize.parse(text).mebibytes() < 1) {
             throw new IllegalArgumentException(
-                    "neither a percentage nor a size from 1M on, as in 70% or 200M");
+                    "neither a percentage nor a size from 1M on, as in 200M or 70%");
         }
         return ByteSize.parse(text).bytes();
     }

@@ -1,11 +1,11 @@
 package belt.daemon.api;
 
+import belt.agent.usage.CgroupUsage;
 import belt.core.BeltException;
 import belt.daemon.membership.ClusterNode;
 import belt.daemon.membership.LeaderRole;
 import belt.daemon.membership.ManagerRole;
 import belt.http.dto.MetricsText;
-import belt.linux.CgroupUsage;
 import belt.model.EngineDescription;
 import belt.overlay.diagnosis.NodeDiagnosis;
 import belt.pki.Pem;

@@ -1,7 +1,8 @@
-package belt.linux;
+package belt.agent.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.linux.CgroupLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,9 @@
-package belt.linux;
+package belt.agent.usage;
 
+import belt.linux.CgroupLayout;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +26,7 @@ public record CgroupUsage(long cpuNanos, long memoryBytes) {
     /// @param mark a container's id; a container with an init system has groups below its own
     public static Optional<CgroupUsage> ofProcess(CgroupLayout layout, Path process, String mark) {
         List<String[]> lines =
-                PseudoFile.read(process.resolve("cgroup"))
+                text(process.resolve("cgroup"))
                         .orElse("")
                         .lines()
                         .map(line -> line.split(":", 3))
@@ -86,12 +90,20 @@ public record CgroupUsage(long cpuNanos, long memoryBytes) {
     }
 
     private static Optional<Long> number(Path file, String key) {
-        return PseudoFile.read(file).stream()
+        return text(file).stream()
                 .flatMap(String::lines)
                 .filter(line -> line.startsWith(key))
                 .map(line -> line.substring(key.length()))
                 .filter(digits -> digits.matches("\\d{1,18}"))
                 .findFirst()
                 .map(Long::parseLong);
+    }
+
+    private static Optional<String> text(Path file) {
+        try {
+            return Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1));
+        } catch (IOException _) { // the task has ended, or the host lacks this counter
+            return Optional.empty();
+        }
     }
 }
