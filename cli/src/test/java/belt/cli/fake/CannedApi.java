@@ -289,7 +289,9 @@ public final class CannedApi implements AutoCloseable {
             return;
         }
         exchange.getRequestBody().readAllBytes();
-        if (!method.equals("GET")) {
+        if (path.startsWith("/belt/v1/mirror")) { // as a manager of release 0.1
+            reply(exchange, 404, "{\"message\":\"page not found\"}");
+        } else if (!method.equals("GET")) {
             synchronized (this) {
                 changes.add(method + " " + path);
             }

@@ -417,6 +417,9 @@ public final class ClusterClient implements AutoCloseable {
                                         .put(who, "Who")
                                         .put(command, "Command")
                                         .put(time.toSeconds(), "Seconds")));
+        if (!answer.has("Granted")) {
+            throw notUnderstood(new IOException("nothing about the lease"));
+        }
         return new LeaseAnswer(answer.flag("Granted"), answer.text("Who"), answer.text("Command"));
     }
 

@@ -307,6 +307,7 @@ class MirrorTest {
     void oneMachineAmongThreeThousandCostsOnePart() {
         List<ClusterState> both =
                 two(IntStream.range(0, 3000).mapToObj(n -> "w" + n).toArray(String[]::new));
+        sync(both.getFirst());
         long whole = sentBytes;
         sentBytes = 0;
         fetchedBytes = 0;
