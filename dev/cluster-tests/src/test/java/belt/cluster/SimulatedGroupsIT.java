@@ -137,7 +137,7 @@ class SimulatedGroupsIT {
                         "not needed for 10s");
     }
 
-    /// It is killed after the next few writes to its journal or calls to the cloud.
+    /// It is killed shortly after each decision: after some calls to the cloud or lines of its journal, or between them.
     @Test
     void isKilledAtAnyStepAndOrphansOrDoublesNoMachine() throws Exception {
         long seed = Long.getLong("belt.seed", 30);
@@ -149,10 +149,12 @@ class SimulatedGroupsIT {
         for (int wanted : List.of(16, 2)) {
             sh.ok("belt service scale -d web=" + wanted);
             for (int kills = 0; kills < 40 && ocean.cloud.paid().size() != wanted; kills++) {
-                long until = steps() + 1 + random.nextInt(6 + kills * 2);
+                long decided = decided();
                 startController("");
-                Deadline.in(Duration.ofSeconds(30))
-                        .await(Duration.ofMillis(2), () -> steps() >= until);
+                Operator.eventually("a decision", () -> decided() > decided);
+                long until = steps() + random.nextInt(8 + 4 * kills);
+                Deadline.in(Duration.ofMillis(random.nextInt(500 + 500 * kills)))
+                        .await(Duration.ofMillis(2), () -> steps() > until);
                 ProcessHandle.of(Long.parseLong(Files.readString(folder.resolve("pid")).strip()))
                         .ifPresent(ProcessHandle::destroyForcibly);
                 assertThat(ocean.cloud.paid()).doesNotHaveDuplicates().hasSizeLessThanOrEqualTo(16);
@@ -162,13 +164,21 @@ class SimulatedGroupsIT {
             sh.await("belt resume --plan -o name 2>/dev/null; echo none open", "none open");
             sh.ok("kill -9 $(<pid)");
         }
-        assertThat(sh.ok("grep -c keeping decisions")).as("starts").matches("\\d\\d+");
+        assertThat(sh.ok("grep -c keeping decisions")).as("starts").matches("[6-9]|\\d\\d+");
         assertThat(ocean.boots()).hasSize(16);
+    }
+
+    private long decided() {
+        try (Stream<String> lines = Files.lines(folder.resolve("decisions"))) {
+            return lines.filter(line -> line.contains("  group ")).count();
+        } catch (IOException _) {
+            return 0;
+        }
     }
 
     private long steps() {
         try (Stream<String> lines = Files.lines(folder.resolve(".belt/sim/journal.jsonl"))) {
-            return lines.count() / 4 + calls();
+            return lines.count() + calls();
         } catch (IOException _) {
             return calls();
         }
