@@ -58,16 +58,17 @@ public final class ClusterKeys {
 
     /// A personal SSH key must not become a new machine's only one: nobody else could log in.
     private Secret borrowed(String file) {
-        return lent.find(file)
-                .orElseThrow(() ->
-                        new BeltException.InvalidInput(
-                                        OperateProblem.NO_CA,
-                                        "the operator CA of "
-                                                + cluster.name()
-                                                + " is not in "
-                                                + cluster.folder())
-                                .withDetail(
-                                        "a manager lends it and the cluster's SSH key to operators with the role admin, and none did"));
+        return lent.find(file).orElseThrow(this::notLent);
+    }
+
+    private BeltException notLent() {
+        var problem =
+                new BeltException.InvalidInput(
+                        OperateProblem.NO_CA,
+                        "the operator CA of " + cluster.name() + " is not in " + cluster.folder());
+        return cluster.read("shared").isPresent()
+                ? problem.withDetail("an admin borrows it from a manager, and none has lent it")
+                : problem;
     }
 
     /// The key of the operator CA; empty if there is none yet.

@@ -21,9 +21,7 @@ public enum OperateProblem implements ProblemCode {
     NAMESAKE("adopt.cluster-exists", "Rebuild its folder with belt adopt, or choose another name"),
     OTHER_KEY("adopt.other-key", "Move the key that is there away, if the other is the right one"),
     NO_KEY("adopt.no-key", "Give the private key's file, with its .pub beside it"),
-    NO_CA(
-            "operator.no-ca",
-            "Start a manager, or run the command in the folder in which the cluster was made"),
+    NO_CA("operator.no-ca", "Run the command in the folder in which the cluster was made"),
     WAIT("status.not-reached", "Look at the machines with belt ls; give --timeout more time");
 
     private final String id;

@@ -29,7 +29,7 @@ final class ManagerFinder implements Connections.Kept {
     /// As many as are asked at once: a dead cluster of thousands costs one timeout.
     private static final int SOME = 16;
 
-    private static final Patience USUAL =
+    private static final Patience DEFAULT_PATIENCE =
             Patience.of(Duration.ofSeconds(2), Duration.ofSeconds(10));
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -76,16 +76,16 @@ final class ManagerFinder implements Connections.Kept {
     }
 
     Optional<ClusterClient> find() throws InterruptedException {
-        return find(USUAL);
+        return find(DEFAULT_PATIENCE);
     }
 
     /// The same, but waits a little while managers elect a leader.
     Optional<ClusterClient> findThroughElection() throws InterruptedException {
         Deadline deadline = Deadline.in(ELECTION_TIMEOUT);
-        Optional<Apis.Reached> best = best(USUAL);
+        Optional<Apis.Reached> best = best(DEFAULT_PATIENCE);
         while (best.filter(each -> each.manager() && !decides(each)).isPresent()
                 && deadline.pause(POLL_INTERVAL)) {
-            best = best(USUAL);
+            best = best(DEFAULT_PATIENCE);
         }
         return best.filter(ManagerFinder::decides).map(Apis.Reached::client);
     }

@@ -205,7 +205,7 @@ final class Mirror {
         for (Map.Entry<String, Map<String, String>> part : parts.entrySet()) {
             Bytes content = Entries.pack(part.getValue());
             if (bytes > 0 && bytes + content.length() > MAX_WRITE_BYTES) {
-                write.applyAsLong(batch);
+                var _ = write.applyAsLong(batch); // the last version counts
                 batch = new HashMap<>(Map.of(Head.PART, head.pack()));
                 bytes = 0;
             }

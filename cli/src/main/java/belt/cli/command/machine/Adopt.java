@@ -100,8 +100,9 @@ final class Adopt implements Command {
         if (!call.argument(0).startsWith(TAG) || call.argument(0).length() == TAG.length()) {
             throw new BeltException.InvalidInput(
                             RequestProblem.BAD_VALUE,
-                            "'" + call.argument(0) + "' has not the form tag:NAME")
-                    .withDetail("a manager is USER@HOST, a backup is backup:FILE")
+                            "'"
+                                    + call.argument(0)
+                                    + "' has not the form tag:NAME, USER@HOST or backup:FILE")
                     .withRemedy("belt adopt " + TAG + name(call.argument(0)));
         }
         String name = call.argument(0).substring(TAG.length());
