@@ -107,7 +107,7 @@ final class Lease {
             }
             return other;
         } catch (BeltException.NotFound _) {
-            without("the leader is too old to keep a lease");
+            without("a manager is too old to keep a lease");
         } catch (BeltException e) {
             if (e instanceof BeltException.Bug
                     || e instanceof BeltException.MissingCredentials && share != Share.OWNER) {

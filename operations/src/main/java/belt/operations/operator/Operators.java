@@ -129,7 +129,7 @@ public final class Operators {
                                             + operator.name()
                                             + " is not there ("
                                             + failed.values().iterator().next().getMessage()
-                                            + "); belt borrows the cluster's key instead");
+                                            + "); the cluster's key is borrowed instead");
                 }
             }
         }
@@ -257,7 +257,7 @@ public final class Operators {
                 BeltException why = failed.get(machine.name());
                 byReason.computeIfAbsent(
                                 why == null
-                                        ? "stopped: belt start takes the key from it"
+                                        ? "stopped; the key is taken from it by the command that starts it"
                                         : OutcomeSummary.reason(
                                                 new Outcome.Failed<>(machine.name(), why)),
                                 _ -> new ArrayList<>())
