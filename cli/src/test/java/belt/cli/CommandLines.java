@@ -129,7 +129,6 @@ final class CommandLines {
                     cluster new --driver fake next
                     cluster update region=a
                     cluster rm prod
-                    cluster autoscale
                     cluster backup demo.backup
                     cluster restore saved.backup node3
                     init node3
@@ -204,6 +203,7 @@ final class CommandLines {
                     """,
                     Kind.PLANS_FOR_MACHINES,
                     """
+                    cluster autoscale
                     bench run --fail-over
                     up new.yaml
                     up demo.yaml

@@ -6,6 +6,7 @@ import belt.core.Words;
 import belt.operations.clusterfile.Group;
 import belt.operations.clusterfile.GroupRules;
 import belt.operations.machine.Cost;
+import belt.operations.plan.PlannedChange;
 import belt.provider.Price;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,6 +32,21 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
         return new GroupPlan(List.copyOf(steps), held);
     }
 
+    /// With a line for each guard that holds something back, and for each group that needs nothing.
+    public List<PlannedChange> planned() {
+        var lines = new ArrayList<>(steps.stream().map(GroupStep::planned).toList());
+        held.forEach((group, reasons) -> {
+            reasons.forEach(reason -> lines.add(PlannedChange.keep("group", group, reason)));
+            if (reasons.isEmpty()
+                    && steps.stream().noneMatch(step -> step.group().pattern().equals(group))) {
+                lines.add(PlannedChange.keep("group", group, ""));
+            }
+        });
+        return held.isEmpty()
+                ? List.of(PlannedChange.keep("groups", "", "none has min or max"))
+                : lines;
+    }
+
     private record Decision(
             Situation now, Situation.OfGroup present, List<GroupStep> steps, List<String> held) {
         void make() {
@@ -42,7 +58,7 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                                 + now.nodes()
                                 + " nodes are down ("
                                 + NameRanges.of(now.down())
-                                + "); it goes on when they are back, or removed with belt rm");
+                                + "); it continues when they are back, or removed with belt rm");
                 return;
             }
             step(
@@ -54,7 +70,9 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                     names(present.that(each -> each.state() == Member.State.RETIRING)),
                     "");
             if (now.settled()) {
-                removeDead(); present.price().ifPresent(this::add); removeIdle();
+                removeDead();
+                present.price().ifPresent(this::add);
+                removeIdle();
             }
         }
 

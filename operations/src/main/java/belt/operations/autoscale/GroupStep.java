@@ -29,7 +29,7 @@ public record GroupStep(Kind kind, Group group, List<String> names, String reaso
         return kind.words + " " + NameRanges.of(names) + (reason.isEmpty() ? "" : ": " + reason);
     }
 
-    public PlannedChange planned() {
+    PlannedChange planned() {
         return switch (kind) {
             case LABEL -> PlannedChange.update("node", NameRanges.of(names), "labels of its group");
             case ADD -> PlannedChange.create("machine", NameRanges.of(names), reason);

@@ -19,7 +19,7 @@ final class GroupKeys {
     private static final List<String> SETTINGS =
             List.of("controller", "budget", "replacements", "down", "idle");
     private static final int MAX_REPLACEMENTS = 1000;
-    private static final Duration LEAST_TIME = Duration.ofSeconds(5);
+    private static final Duration MIN_TIME = Duration.ofSeconds(5);
 
     private GroupKeys() {}
 
@@ -138,8 +138,8 @@ final class GroupKeys {
 
     private static Duration time(String text) {
         Duration time = Durations.parse(text);
-        if (time.compareTo(LEAST_TIME) < 0) {
-            throw new IllegalArgumentException("less than " + Durations.text(LEAST_TIME));
+        if (time.compareTo(MIN_TIME) < 0) {
+            throw new IllegalArgumentException("less than " + Durations.text(MIN_TIME));
         }
         return time;
     }

@@ -1,22 +1,20 @@
 package belt.cli.command.cluster;
 
-import belt.core.group.GroupLabels;
-import belt.operations.mirror.OwnNodeFolder;
-
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
+import belt.core.group.GroupLabels;
 import belt.operations.Progress;
 import belt.operations.autoscale.GroupController;
-import belt.operations.autoscale.GroupStep;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.Providers;
 import belt.operations.clusterfile.Group;
 import belt.operations.clusterfile.GroupRules;
+import belt.operations.file.FileProblem;
 import belt.operations.machine.HostRequirements;
-import belt.operations.state.StateProblem;
+import belt.operations.mirror.OwnNodeFolder;
 import belt.provider.ProviderType;
 
 /// `belt cluster autoscale`.
@@ -35,25 +33,26 @@ final class Autoscale implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        if (call.io().variable(GroupLabels.OWN_NODE).isPresent() && call.workspace().clusters().isEmpty()) {
-OwnNodeFolder.fill(call.invocation());
-}
-ClusterContext context = ClusterContext.of(call.invocation(), call.cluster());
+        if (call.io().variable(GroupLabels.OWN_NODE).isPresent()
+                && call.workspace().clusters().isEmpty()) {
+            OwnNodeFolder.fill(call.invocation());
+        }
+        ClusterContext context = ClusterContext.of(call.invocation(), call.cluster());
         GroupRules rules =
                 GroupRules.in(call.apis().manager().client().cluster().textMap("Spec", "Labels"));
-        if (rules.groups().isEmpty()) {
-            throw new BeltException.NotFound(
-                            StateProblem.NO_MATCH,
-                            "cluster " + context.cluster().name() + " has no group with min or max")
-                    .withDetail(
-                            "write one in belt.yaml, as in {name: \"pool[1:20]\", min: 2, max: 10}")
-                    .withRemedy("belt up");
-        }
         var controller = new GroupController(context, Progress.NONE);
-        return Execution.planned(
-                        call,
-                        () -> controller.plan().steps().stream().map(GroupStep::planned).toList())
+        return Execution.planned(call, () -> controller.plan().planned())
                 .run(() -> {
+                    if (rules.groups().isEmpty()) {
+                        throw new BeltException.NotFound(
+                                        FileProblem.NO_GROUPS,
+                                        "cluster "
+                                                + context.cluster().name()
+                                                + " has no group with min or max")
+                                .withDetail(
+                                        "write one in belt.yaml, as in {name: \"pool[1:20]\", min: 2, max: 10}")
+                                .withRemedy("belt up");
+                    }
                     for (Group group : rules.groups()) {
                         ProviderType provider =
                                 Providers.require(
