@@ -77,7 +77,8 @@ final class ControllerProgram {
             var tar = new TarOutput(hashed);
             for (Path file :
                     Stream.concat(
-                                    Stream.of("belt", "belt.jar").map(dist::resolve),
+                                    Stream.of("belt", "belt.jar", "compiler.json")
+                                            .map(dist::resolve),
                                     libraries.sorted())
                             .toList()) {
                 try (InputStream content = Files.newInputStream(file)) {
