@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
@@ -123,7 +124,7 @@ final class SimulatedOcean implements AutoCloseable {
     private synchronized void end(Set<String> powered) {
         for (String id : List.copyOf(booted.keySet())) {
             if (!powered.contains(id)) {
-                booted.remove(id).getValue().run();
+                Objects.requireNonNull(booted.remove(id)).getValue().run();
             }
         }
     }

@@ -36,16 +36,6 @@ final class ControllerProgram {
     private static final String ARCHIVE = FOLDER + ".tar";
     private static final int DIGITS = 16;
 
-    /// The program before the present one stays: it runs until its service is updated.
-    private static final String UNPACK =
-            """
-            set -e
-            mkdir -p %1$s; cd %1$s
-            ls -t | tail -n +2 | grep -vx %2$s | xargs -r rm -rf
-            rm -rf new; mkdir new; tar -x -f %3$s -C new; rm %3$s; touch new
-            sync; [ -d %2$s ] || mv new %2$s; rm -rf new
-            """;
-
     private final ClusterContext context;
     private final List<NodeBundle> bundles;
     private final String sha256;
@@ -125,9 +115,7 @@ final class ControllerProgram {
                         }
                         session.upload(Upload.of(archive, sha256, ARCHIVE).mode(0600));
                         session.require(
-                                "unpack the controller",
-                                RemoteCommand.of(UNPACK.formatted(FOLDER, digest(), ARCHIVE))
-                                        .root());
+                                "unpack the controller", RemoteCommand.of(unpacking()).root());
                     }
                 }
             } finally {
@@ -136,5 +124,17 @@ final class ControllerProgram {
         } catch (IOException e) {
             throw unreadable(e);
         }
+    }
+
+    /// The program before the present one stays: it runs until its service is updated.
+    private String unpacking() {
+        return """
+        set -e
+        mkdir -p %1$s; cd %1$s
+        ls -t | tail -n +2 | grep -vx %2$s | xargs -r rm -rf
+        rm -rf new; mkdir new; tar -x -f %3$s -C new; rm %3$s; touch new
+        sync; [ -d %2$s ] || mv new %2$s; rm -rf new
+        """
+                .formatted(FOLDER, digest(), ARCHIVE);
     }
 }

@@ -1,7 +1,5 @@
 package belt.operations.autoscale;
 
-import java.util.Optional;
-
 import static belt.operations.autoscale.Member.State.DEAD;
 import static belt.operations.autoscale.Member.State.IDLE;
 import static belt.operations.autoscale.Member.State.SERVING;
@@ -17,12 +15,14 @@ import belt.provider.Price;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class GroupPlanTest {
+    private static final List<Member.State> STATES = List.of(Member.State.values());
     private static final Cost SIX_A_MONTH =
             new Cost(new Price(new BigDecimal("0.01"), new BigDecimal(6)));
 
@@ -50,7 +50,8 @@ class GroupPlanTest {
                                 new Situation.OfGroup(
                                         rules.groups().getFirst(),
                                         List.of(members),
-                                        wanted, Optional.of(Cost.NONE))),
+                                        wanted,
+                                        Optional.of(Cost.NONE))),
                         20,
                         List.of(),
                         true,
@@ -179,8 +180,7 @@ class GroupPlanTest {
                                     new Member(
                                             name,
                                             name,
-                                            Member.State.values()[
-                                                    random.nextInt(Member.State.values().length)],
+                                            STATES.get(random.nextInt(STATES.size())),
                                             random.nextInt(4) == 0 ? "it is a manager" : ""))
                             .toList();
             int need = random.nextBoolean() ? 0 : random.nextInt(12);
@@ -188,7 +188,8 @@ class GroupPlanTest {
                     new Situation.OfGroup(
                             group,
                             members,
-                            need == 0 ? Room.Need.NONE : new Room.Need(need, need, List.of("web")), Optional.of(SIX_A_MONTH)));
+                            need == 0 ? Room.Need.NONE : new Room.Need(need, need, List.of("web")),
+                            Optional.of(SIX_A_MONTH)));
         }
         List<String> down =
                 groups.stream()
