@@ -158,7 +158,7 @@ class ImagesIT extends SharedCluster {
                 "cp app/Dockerfile good; sed -i '/^CMD/a COPY --from=belt.internal/tool:1 /version /www/page' app/Dockerfile");
         assertThat(deploy("true")).contains("building shop_web on node3");
         assertEveryTaskHas("1");
-        assertThat(sh.fails(3, "sed -i s/tool:1/tool:9/ app/Dockerfile; belt stack deploy shop"))
+        assertThat(sh.fails(1, "sed -i s/tool:1/tool:9/ app/Dockerfile; belt stack deploy shop"))
                 .contains("the cluster has no image belt.internal/tool:9");
         deploy("mv good app/Dockerfile");
     }

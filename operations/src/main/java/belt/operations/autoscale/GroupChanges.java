@@ -48,6 +48,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /// Carries the controller's steps out, with the code and the journal of `belt create --join` and `belt rm`. Each can be cut short anywhere:
@@ -56,6 +57,9 @@ final class GroupChanges {
     private static final String COMMAND = "autoscale";
     private static final String DEAD = "dead";
     private static final String IDLE = "idle";
+
+    /// At once: a request names them all.
+    private static final int MAX_DRAINED = 50;
 
     private final ClusterContext context;
     private final Progress progress;
@@ -258,8 +262,11 @@ final class GroupChanges {
                 .toList();
     }
 
+    /// They get no further tasks, so that what is found on them afterwards is all.
     private List<String> mark(List<String> names, String why) throws InterruptedException {
-        change(nodes(names), spec -> spec.put(why, "Labels", NodeLabels.RETIRING));
+        change(
+                nodes(names),
+                spec -> spec.put(why, "Labels", NodeLabels.RETIRING).put("pause", "Availability"));
         return names;
     }
 
@@ -299,11 +306,6 @@ final class GroupChanges {
                                                         .text("Labels", NodeLabels.RETIRING)
                                                         .equals(DEAD)));
         List<NodeSummary> going = byReturn.getOrDefault(false, List.of());
-        change(
-                going.stream()
-                        .filter(node -> node.ready() && node.availability().equals("active"))
-                        .toList(),
-                spec -> spec.put("pause", "Availability"));
         var room = new Room(apis.manager().client(), nodes);
         room.read(going);
         var staying = new ArrayList<>(byReturn.getOrDefault(true, List.of()));
@@ -315,14 +317,17 @@ final class GroupChanges {
             }
         }
         // what global services run there gets its time to end
-        new Evacuation(context, apis)
-                .drain(
-                        going.stream()
-                                .filter(node ->
-                                        node.ready()
-                                                && !staying.contains(node)
-                                                && room.isEmpty(node))
-                                .toList());
+        for (List<NodeSummary> some :
+                going.stream()
+                        .filter(node ->
+                                node.ready()
+                                        && !staying.contains(node)
+                                        && room.isEmpty(node)
+                                        && !room.isUnused(node))
+                        .gather(Gatherers.windowFixed(MAX_DRAINED))
+                        .toList()) {
+            new Evacuation(context, apis).drain(some);
+        }
         return staying;
     }
 

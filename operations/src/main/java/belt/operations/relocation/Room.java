@@ -214,6 +214,11 @@ public final class Room {
                 .findFirst();
     }
 
+    /// Whether it runs no task at all.
+    public boolean isUnused(NodeSummary node) {
+        return tasks.live(node.id()).isEmpty();
+    }
+
     /// Whether it runs no tasks but those of global services.
     public boolean isEmpty(NodeSummary node) {
         return own(node).isEmpty();
