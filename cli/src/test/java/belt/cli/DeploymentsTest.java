@@ -201,4 +201,59 @@ class DeploymentsTest {
         run.belt(0, "volume", "ls");
         assertThat(run.out).contains("shop_data\t" + node + "\tunused");
     }
+
+    @Test
+    void aMoveAsksBeforeItLeavesAnotherVolumeBehind() throws IOException {
+        deploy(
+                0,
+                """
+                services: {db: {image: db, volumes: ["data:/data", "plain:/plain"], %s}}
+                volumes: {data: {x-belt: {claim: true}}, plain: {}}
+                """
+                        .formatted(QUICK));
+        String holder = nodes.api().claims().getFirst().hostname();
+        String other = nodes.addWorker().name();
+        nodes.awaitReady();
+
+        run.belt(10, "volume", "move", "-y", "shop_data", other);
+
+        assertThat(run.err).contains("volume shop_plain of shop_db would stay behind on " + holder);
+    }
+
+    @Test
+    void formerPasswordsOfBackupsStay() throws IOException {
+        for (String password : List.of("one", "two", "three", "three")) {
+            deploy(
+                    0,
+                    """
+                    services: {db: {image: db, volumes: ["data:/data"], %s}}
+                    volumes: {data: {x-belt: {backup: {repository: /backups, password: key}}}}
+                    secrets: {key: {content: %s}}
+                    """
+                            .formatted(QUICK, password));
+            assertThat(run.err).contains("unless all nodes mount one folder there");
+            if (password.equals("two")) {
+                assertThat(run.err).contains("its repository keeps the one of secret shop_key ");
+            }
+        }
+
+        assertThat(files(SharedFile.Kind.SECRET))
+                .containsExactly("shop_key", "shop_key.v2", "shop_key.v3");
+    }
+
+    @Test
+    void whatIsMisplacedOrNoCertificateChangesNothing() throws IOException {
+        deploy(2, "services: {web: {image: web, deploy: {x-belt: {routes: [a.test]}}}}");
+        assertThat(run.err).contains("x-belt belongs directly below a service or a volume");
+
+        deploy(
+                2,
+                "{services: {web: {image: web, x-belt: {routes: [{host: a.test, certificate: pem}]}}}, secrets: {pem: {content: text}}}",
+                "--plan");
+        assertThat(run.err).contains("service web: secret shop_pem: ");
+
+        deploy(0, "{x-belt: {routes: [a.test]}, services: {web: {image: web}}}", "--plan");
+        assertThat(run.err).contains("x-belt outside of services and volumes");
+        assertThat(services()).isEmpty();
+    }
 }

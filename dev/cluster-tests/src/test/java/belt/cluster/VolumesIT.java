@@ -121,7 +121,8 @@ class VolumesIT extends SharedCluster {
         assertThat(sh.fails(10, "belt rm -y node4")).contains("volume shop_data");
         sh.ok("belt rm -y --accept-risk data-loss node4");
         sh.await("belt why shop_db", ".*volume shop_data is on node4.*");
-        sh.ok("belt volume restore -y --accept-risk data-loss shop_data node2");
+        assertThat(sh.ok("belt volume restore -y --accept-risk data-loss shop_data node2 2>&1"))
+                .containsPattern("it is \\w{8}, made at 20");
         assertRows(1001, "node2");
     }
 
@@ -151,6 +152,7 @@ class VolumesIT extends SharedCluster {
     private void aWrongPasswordChangesNothing() throws Exception {
         deploy("wrong");
         assertThat(sh.fails(1, "belt volume backup shop_data")).contains("wrong password");
+        assertThat(sh.ok("belt volume ls 2>&1")).contains("the last backup of shop_data failed");
         assertThat(sh.fails(1, "belt volume restore -y --accept-risk data-loss shop_data"))
                 .contains("wrong password", "the volume is as it was");
         assertRows(0, "node4");

@@ -146,6 +146,10 @@ public final class ComposeReader {
         content.put(kept, "services");
         var notices = new ArrayList<String>();
         say(notices, "a stack does without ", findings.ignored());
+        if (findings.ignored().contains("build")) {
+            notices.add(
+                    "a service that names an image is pulled; to have it built, write pull_policy: build");
+        }
         say(notices, "left out, since no profile of theirs is in COMPOSE_PROFILES: ", left);
         say(notices, "not set, and empty in the file: ", findings.unset());
         notices.addAll(unawaited);

@@ -98,6 +98,11 @@ final class LayerReader {
             }
             YamlNode root = Preparation.withoutReset(prepared);
             refuseOldest(root);
+            if (written instanceof YamlNode.Mapping keys && keys.get(ExtensionKeys.KEY) != null) {
+                project.findings()
+                        .ignored()
+                        .add(ExtensionKeys.KEY + " outside of services and volumes");
+            }
             Map<String, YamlNode> top = root.entriesBesides("x-", TOP);
             if (project.tool() == Tool.COMPOSE
                     && top.get(SERVICES) instanceof YamlNode.Mapping services) {

@@ -156,6 +156,13 @@ interface Shape {
             var all = new LinkedHashMap<String, Object>();
             var known = new ArrayList<>(shapes.keySet());
             known.sort(NaturalOrder.INSTANCE);
+            YamlNode misplaced =
+                    part instanceof YamlNode.Mapping keys ? keys.get(ExtensionKeys.KEY) : null;
+            if (misplaced != null && !known.contains(ExtensionKeys.KEY)) {
+                throw misplaced.bad(
+                        YamlProblem.UNKNOWN_KEY,
+                        ExtensionKeys.KEY + " belongs directly below a service or a volume");
+            }
             part.entriesBesides("x-", known)
                     .forEach((name, value) -> {
                         Shape shape = shapes.get(name);

@@ -1,6 +1,9 @@
 package belt.operations.relocation;
 
 import belt.client.JsonObject;
+import belt.client.ServiceField;
+import belt.client.ServiceSummary;
+import belt.core.ClaimLabel;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,6 +27,15 @@ public record LocalMount(String type, String source) {
         return task.objects("ContainerSpec", "Mounts").stream()
                 .filter(LocalMount::isLocal)
                 .map(mount -> new LocalMount(mount.text("Type"), mount.text("Source")))
+                .toList();
+    }
+
+    /// Those of a service that stay behind when its claimed volumes move.
+    public static List<LocalMount> unclaimed(ServiceSummary service) {
+        List<String> claimed =
+                List.of(service.labels().getOrDefault(ClaimLabel.NAME, "").split(",", -1));
+        return in(service.spec().object(ServiceField.task())).stream()
+                .filter(mount -> !claimed.contains(mount.source()))
                 .toList();
     }
 
@@ -51,7 +63,7 @@ public record LocalMount(String type, String source) {
     }
 
     /// `volume data`.
-    String text() {
+    public String text() {
         return type + " " + source;
     }
 }

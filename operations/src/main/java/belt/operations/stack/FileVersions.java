@@ -6,6 +6,7 @@ import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.client.SharedFile.Kind;
 import belt.core.Words;
+import belt.operations.volume.BackupJob;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A secret or config never changes in the cluster, so new content becomes a new version: `shop_key.v2` after `shop_key`. The first one
@@ -163,16 +165,30 @@ public final class FileVersions {
                     new HashSet<>(wanted.files().getOrDefault(kind, Map.of()).keySet());
             specs.forEach(spec -> names(spec, kind).forEach(needed::add));
             specs.forEach(spec -> StackRoutes.files(spec, kind).forEach(needed::add));
+            Set<String> passwords = passwords(wanted, kind);
             for (SharedFile file : live.of(wanted.name()).files().getOrDefault(kind, List.of())) {
                 // a name that the file gives may be what other stacks call external
                 boolean own =
                         file.labels().containsKey(LABEL)
                                 || file.name().startsWith(wanted.name() + "_");
-                if (own && isOf(wanted, file) && !needed.contains(file.name())) {
+                if (own
+                        && isOf(wanted, file)
+                        && !needed.contains(file.name())
+                        && !passwords.contains(family(file))) {
                     removals.add(new StackStep.RemoveFile(kind, file.id(), file.name()));
                 }
             }
         }
         return removals;
+    }
+
+    /// The families of the secrets that backups are encrypted with. Their former versions may be all that opens a repository.
+    private static Set<String> passwords(StackSpec wanted, Kind kind) {
+        return wanted.services().values().stream()
+                .flatMap(spec -> BackupJob.findPassword(spec).stream())
+                .flatMap(name ->
+                        Stream.ofNullable(wanted.files().getOrDefault(kind, Map.of()).get(name)))
+                .map(spec -> spec.textMap("Labels").getOrDefault(LABEL, spec.text("Name")))
+                .collect(Collectors.toSet());
     }
 }

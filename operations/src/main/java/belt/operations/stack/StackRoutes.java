@@ -6,12 +6,16 @@ import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.core.BeltException;
+import belt.core.Secret;
 import belt.core.route.Acme;
 import belt.core.route.ProxyLabels;
 import belt.core.route.Route;
 import belt.core.route.RouteLabels;
 import belt.operations.file.Compose;
 import belt.operations.file.FileProblem;
+import belt.pki.ServerCertificate;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,6 +85,12 @@ final class StackRoutes {
                                         owner.map(other ->
                                                 place + " leads to " + other + " already"));
                     }
+                    problem =
+                            problem.or(() ->
+                                    Route.find(spec.textMap("Labels")).stream()
+                                            .flatMap(route ->
+                                                    findBadCertificate(wanted, route).stream())
+                                            .findFirst());
                     if (problem.isPresent()) {
                         throw wrong(
                                 wanted.compose(),
@@ -88,6 +98,41 @@ final class StackRoutes {
                                 problem.get());
                     }
                 });
+    }
+
+    /// Of secrets that the files do not hold, only the cluster can tell.
+    private static Optional<String> findBadCertificate(StackSpec wanted, Route route) {
+        Map<String, JsonObject> secrets =
+                wanted.files().getOrDefault(SharedFile.Kind.SECRET, Map.of());
+        var pem = new StringBuilder();
+        for (String name :
+                route.key().isEmpty()
+                        ? List.of(route.certificate())
+                        : List.of(route.certificate(), route.key())) {
+            JsonObject secret = secrets.get(name);
+            if (secret == null || !secret.has("Data")) {
+                return Optional.empty();
+            }
+            pem.append(
+                            new String(
+                                    Base64.getDecoder().decode(secret.text("Data")),
+                                    StandardCharsets.UTF_8))
+                    .append('\n');
+        }
+        try {
+            ServerCertificate certificate = ServerCertificate.parse(Secret.of(pem.toString()));
+            return certificate.covers(route.host())
+                    ? Optional.empty()
+                    : Optional.of(
+                            "the certificate in secret "
+                                    + route.certificate()
+                                    + " is not for "
+                                    + route.host()
+                                    + " but for "
+                                    + certificate.names());
+        } catch (BeltException.InvalidInput e) {
+            return Optional.of("secret " + route.certificate() + ": " + e.getMessage());
+        }
     }
 
     private static Optional<String> findObstacle(JsonObject spec, Map<String, JsonObject> all) {

@@ -2,6 +2,7 @@ package belt.operations.stack;
 
 import belt.client.JsonObject;
 import belt.client.ServiceDocument;
+import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.Deadline;
@@ -15,6 +16,7 @@ import belt.operations.service.Convergence;
 import belt.operations.service.Dependency;
 import belt.operations.service.JobStart;
 import belt.operations.service.ResourceKind;
+import belt.operations.volume.BackupJob;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -164,6 +166,9 @@ public final class StackRun {
                 made.push(() -> manager.removeService(id));
             }
             case StackStep.UpdateService(var id, _, var spec, _) -> {
+                BackupJob.findPassword(spec)
+                        .ifPresent(password ->
+                                warnOfNewPassword(manager.client().requireService(id), password));
                 JsonObject whole = ResourceKind.withFileIds(manager.client(), spec);
                 manager.changeService(
                         id,
@@ -186,6 +191,20 @@ public final class StackRun {
                 removeNetwork(id, name);
             }
         }
+    }
+
+    private void warnOfNewPassword(ServiceSummary backup, String password) {
+        BackupJob.findPassword(backup.spec())
+                .filter(former -> !former.equals(password))
+                .ifPresent(former ->
+                        invocation
+                                .out()
+                                .warn(
+                                        backup.name()
+                                                + " gets a new password; its repository keeps the one of secret "
+                                                + former
+                                                + " until you run restic key passwd. Try it: belt volume backup "
+                                                + backup.labels().get(BackupJob.LABEL)));
     }
 
     private Secret login(JsonObject spec) {

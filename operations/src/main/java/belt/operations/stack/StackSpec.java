@@ -24,9 +24,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// An application as objects of the API, as `docker stack deploy` sends them. Secrets and configs are referred to by
 /// name; their ids are known once they exist.
@@ -109,8 +109,10 @@ public record StackSpec(
     }
 
     /// Advice on volumes whose data a task could leave behind.
-    public Optional<String> findVolumeNotice() {
-        return new StackVolumes(name, compose).findNotice();
+    public List<String> volumeNotices() {
+        var volumes = new StackVolumes(name, compose);
+        return Stream.concat(volumes.findNotice().stream(), volumes.findFolderNotice().stream())
+                .toList();
     }
 
     /// What a service waits for. A job with a schedule is not waited for.

@@ -95,6 +95,23 @@ record StackVolumes(String stack, Compose compose) {
                                 + " empty; to keep it with its data, write x-belt: {claim: true} at the volume");
     }
 
+    /// Names the folders that backups go to: on a node's own disk they are lost with it.
+    Optional<String> findFolderNotice() {
+        List<String> folders =
+                compose.section("volumes").keySet().stream()
+                        .map(key -> extension(key).text("backup", "repository"))
+                        .filter(each -> each.startsWith("/"))
+                        .distinct()
+                        .sorted()
+                        .toList();
+        return folders.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "backups go to "
+                                + String.join(", ", folders)
+                                + " on the node that has the volume; unless all nodes mount one folder there, each has snapshots of its own, which are lost with it");
+    }
+
     /// The jobs that make backups, by their names.
     ///
     /// @throws BeltException.InvalidInput if one cannot work

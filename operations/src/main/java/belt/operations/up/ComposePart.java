@@ -77,7 +77,7 @@ public final class ComposePart {
         var builds = new StackBuilds(invocation, name, compose);
         StackSpec spec = StackSpec.of(name, builds.compose(), invocation.environment());
         refuseSharedPorts(file, spec);
-        spec.findVolumeNotice().ifPresent(invocation.out()::warn);
+        spec.volumeNotices().forEach(invocation.out()::warn);
         return new ComposePart(
                 invocation,
                 file,

@@ -1,9 +1,16 @@
 package belt.operations.volume;
 
+import belt.client.ClusterClient;
+import belt.client.JsonObject;
+import belt.client.ServiceField;
 import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.provision.system.PackageManager;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -111,6 +118,28 @@ public final class BackupJob {
                                 each.program() + ")\n" + each.install(List.of("restic")) + "\n;;\n")
                         .collect(Collectors.joining())
                 + "esac\n)\n";
+    }
+
+    /// The name of the secret with the repository's password; empty for other services.
+    public static Optional<String> findPassword(JsonObject spec) {
+        return spec.objects(ServiceField.container("Secrets")).stream()
+                .filter(each ->
+                        spec.has("Labels", LABEL) && each.text("File", "Name").equals(PASSWORD))
+                .map(each -> each.text("SecretName"))
+                .findFirst();
+    }
+
+    /// The volume's backup, if its last run has failed.
+    public static Optional<ServiceSummary> findFailing(
+            ClusterClient manager, ClaimedVolume volume) {
+        return volume.services().stream()
+                .filter(each -> volume.name().equals(each.labels().get(LABEL)))
+                .filter(job ->
+                        manager.tasks(Map.of("service", List.of(job.id()))).stream()
+                                .max(Comparator.comparing(TaskSummary::createdAt))
+                                .filter(task -> task.state().word().matches("failed|rejected"))
+                                .isPresent())
+                .findFirst();
     }
 
     /// @throws BeltException.NotFound if the volume has none

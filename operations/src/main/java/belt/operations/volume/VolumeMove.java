@@ -9,6 +9,7 @@ import belt.core.ClaimLabel;
 import belt.core.NaturalOrder;
 import belt.operations.invocation.Risks;
 import belt.operations.plan.PlannedChange;
+import belt.operations.relocation.LocalMount;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -50,6 +51,25 @@ public record VolumeMove(ClaimedVolume volume, String to) {
             }
         }
         return group;
+    }
+
+    /// What else the tasks of some volumes keep on their node, in words.
+    public static Optional<String> findLoss(List<ClaimedVolume> group) {
+        List<String> left =
+                group.stream()
+                        .flatMap(volume -> volume.services().stream())
+                        .flatMap(service ->
+                                LocalMount.unclaimed(service).stream()
+                                        .map(mount -> mount.text() + " of " + service.name()))
+                        .distinct()
+                        .toList();
+        return left.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "without a claim, "
+                                + String.join(", ", left)
+                                + " would stay behind on "
+                                + group.getFirst().claim().hostname());
     }
 
     private static boolean shareTask(ClaimedVolume one, ClaimedVolume other) {

@@ -1,9 +1,12 @@
 package belt.operations.volume;
 
+import belt.client.ClusterClient;
+import belt.client.LogStream;
 import belt.client.NodeSummary;
 import belt.client.ServiceDocument;
 import belt.client.ServiceField;
 import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.operations.Progress;
 import belt.operations.api.ApiChanges;
@@ -16,9 +19,16 @@ import belt.provider.Machine;
 import belt.provision.ssh.SshSession;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /// Brings a snapshot back. It is fetched beside the volume's data, so the tasks stop only for the exchange, and not at all if the fetch fails.
 public final class VolumeRestore {
+    /// What restic prints first.
+    private static final Pattern RESTORING =
+            Pattern.compile("(?i)snapshot (\\w{8}) of .* at (\\S+ [\\d:]{8})\\S* (\\S+)");
+
+    private static final int LOG_TAIL = 20;
+
     private final ClusterContext context;
     private final Apis apis;
 
@@ -89,6 +99,7 @@ public final class VolumeRestore {
         String id = manager.createService(job.json());
         try {
             new Convergence(context, apis).awaitRun(name);
+            sayWhich(manager.client(), id);
         } catch (BeltException.OperationFailed e) {
             var failed =
                     new BeltException.OperationFailed(
@@ -101,6 +112,30 @@ public final class VolumeRestore {
                     .withRemedy("belt logs " + backup.name());
         } finally {
             manager.removeService(id);
+        }
+    }
+
+    /// The latest one is old if the nodes do not share the repository, or backups have failed.
+    private void sayWhich(ClusterClient manager, String job) {
+        for (TaskSummary task : manager.tasks(Map.of("service", List.of(job)))) {
+            try (LogStream lines = manager.taskLogs(task.id(), LOG_TAIL, false)) {
+                for (var line = lines.next(); line.isPresent(); line = lines.next()) {
+                    RESTORING
+                            .matcher(line.get().text())
+                            .results()
+                            .forEach(found ->
+                                    context.out()
+                                            .say(
+                                                    "it is "
+                                                            + found.group(1)
+                                                            + ", made at "
+                                                            + found.group(2)
+                                                            + " "
+                                                            + found.group(3)));
+                }
+            } catch (BeltException e) {
+                context.out().detail("the time of the snapshot is not known: " + e.getMessage());
+            }
         }
     }
 }

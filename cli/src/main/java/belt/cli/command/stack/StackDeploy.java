@@ -66,7 +66,7 @@ final class StackDeploy implements Command {
         String name = stackName(call.argument(0));
         var builds = new StackBuilds(call.invocation(), name, compose.read(call));
         StackSpec read = StackSpec.of(name, builds.compose(), call.io().environment());
-        read.findVolumeNotice().ifPresent(call.out()::warn);
+        read.volumeNotices().forEach(call.out()::warn);
         Apis apis = call.apis();
         ClusterClient manager = apis.manager().client();
         Map<String, Secret> logins =

@@ -62,6 +62,10 @@ final class MoveCommand implements Command {
         moves.forEach(VolumeMove::check);
         return Execution.of(call, moves, VolumeMove::planned)
                 .showing(call.out()::announce)
+                .guarded(() ->
+                        VolumeMove.findLoss(group)
+                                .ifPresent(loss ->
+                                        Risks.accept(call.invocation(), loss, Risk.DATA_LOSS)))
                 .asking("Move volume " + volume.name() + " to " + node.hostname() + "?")
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {

@@ -6,8 +6,11 @@ import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.cli.term.Tint;
+import belt.client.ClusterClient;
+import belt.operations.volume.BackupJob;
 import belt.operations.volume.ClaimedVolume;
 import java.util.LinkedHashMap;
+import java.util.List;
 
 /// `belt volume ls`.
 final class VolumeLs implements Command {
@@ -21,7 +24,19 @@ final class VolumeLs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        call.out().list(view(), ClaimedVolume.list(call.apis().manager().client()));
+        ClusterClient manager = call.apis().manager().client();
+        List<ClaimedVolume> volumes = ClaimedVolume.list(manager);
+        call.out().list(view(), volumes);
+        for (ClaimedVolume volume : volumes) {
+            BackupJob.findFailing(manager, volume)
+                    .ifPresent(job ->
+                            call.out()
+                                    .warn(
+                                            "the last backup of "
+                                                    + volume.name()
+                                                    + " failed: belt why "
+                                                    + job.name()));
+        }
         return Exit.DONE;
     }
 
