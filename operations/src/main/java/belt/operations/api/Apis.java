@@ -472,7 +472,7 @@ public final class Apis implements Connections.Kept {
     /// @param machines in the order of preference
     public Optional<Reached> findBest(List<Machine> machines, Patience patience)
             throws InterruptedException {
-List<Machine> asked = findOwnNode().map(List::of).orElse(machines);
+        List<Machine> asked = findOwnNode().map(List::of).orElse(machines);
         return new FirstResponder<Reached>(machine -> pinged(machine, patience), Reached::rank)
                 .run(asked, HEAD_START.dividedBy(2));
     }

@@ -1,8 +1,5 @@
 package belt.operations.autoscale;
 
-import belt.operations.mirror.FolderRefresh;
-import belt.operations.mirror.ClusterLock;
-
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.operations.Progress;
@@ -11,7 +8,8 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.clusterfile.Group;
 import belt.operations.clusterfile.GroupRules;
 import belt.operations.group.GroupStatus;
-import belt.operations.machine.MachineOperations;
+import belt.operations.mirror.ClusterLock;
+import belt.operations.mirror.FolderRefresh;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +52,7 @@ public final class GroupController {
             while (Files.isDirectory(context.cluster().folder())) {
                 context.interrupts().check();
                 long begun = System.nanoTime();
-FolderRefresh.run(context, context.cluster());
+                FolderRefresh.run(context, context.cluster());
                 if (!tryRound()) {
                     Duration pause =
                             Duration.ofNanos(

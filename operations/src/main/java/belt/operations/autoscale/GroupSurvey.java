@@ -12,7 +12,6 @@ import belt.operations.cluster.NodeLabels;
 import belt.operations.clusterfile.Group;
 import belt.operations.clusterfile.GroupRules;
 import belt.operations.group.GroupStatus;
-import belt.operations.machine.Cost;
 import belt.operations.machine.MachineOperations;
 import belt.operations.relocation.Room;
 import belt.provider.Machine;

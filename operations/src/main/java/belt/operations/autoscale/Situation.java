@@ -1,12 +1,11 @@
 package belt.operations.autoscale;
 
-import java.util.Optional;
-
 import belt.operations.clusterfile.Group;
 import belt.operations.clusterfile.GroupRules;
 import belt.operations.machine.Cost;
 import belt.operations.relocation.Room;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// What the controller decides on.

@@ -153,7 +153,9 @@ final class StatusBoard {
             decide(
                     done,
                     group.pattern(),
-                    status.doing().getOrDefault(group.pattern(), "its step") + "; done after " + Words.count(failure.get().attempts(), "failure"));
+                    status.doing().getOrDefault(group.pattern(), "its step")
+                            + "; done after "
+                            + Words.count(failure.get().attempts(), "failure"));
         } else {
             change(done, Map.of());
         }
@@ -168,7 +170,10 @@ final class StatusBoard {
                         + (problem instanceof BeltException.PartlyFailed some
                                 ? ": " + some.nodesByReason().keySet().iterator().next()
                                 : "")
-                        + problem.detail().map(line -> ": " + line.replaceAll("\\s+", " ")).orElse("") + " ("
+                        + problem.detail()
+                                .map(line -> ": " + line.replaceAll("\\s+", " "))
+                                .orElse("")
+                        + " ("
                         + problem.code().id()
                         + ")";
         Optional<GroupStatus.Failure> last = findFailure(group, kind);

@@ -35,7 +35,7 @@ public final class ClusterLock implements AutoCloseable {
     /// Whether machines with outdated keys are still to be tried.
     private boolean delivers = true;
 
-private boolean closed;
+    private boolean closed;
 
     private ClusterLock(ClusterContext context, StateLock local, @Nullable Lease lease) {
         this.context = context;
@@ -196,10 +196,10 @@ private boolean closed;
     /// @throws BeltException.Conflict if the work was cut short because the lease was lost
     @Override
     public void close() {
-if (closed) {
-return;
-}
-closed = true;
+        if (closed) {
+            return;
+        }
+        closed = true;
         try (local) {
             if (lease == null) {
                 return;

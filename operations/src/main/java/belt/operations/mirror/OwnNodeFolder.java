@@ -1,19 +1,18 @@
 package belt.operations.mirror;
 
-import belt.client.link.UnixLink;
-import belt.client.link.Patience;
-import belt.core.group.GroupLabels;
-import belt.operations.invocation.Invocation;
-import java.time.Duration;
-import belt.core.RandomId;
 import belt.client.ClusterClient;
-import java.nio.file.Path;
-import belt.operations.cluster.ClusterKeys;
-import belt.provision.system.NodePaths;
-import belt.operations.state.ClusterState;
-import java.time.InstantSource;
-
 import belt.client.Credentials;
+import belt.client.link.Patience;
+import belt.client.link.UnixLink;
+import belt.core.RandomId;
+import belt.core.group.GroupLabels;
+import belt.operations.cluster.ClusterKeys;
+import belt.operations.invocation.Invocation;
+import belt.operations.state.ClusterState;
+import belt.provision.system.NodePaths;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
 
 /// Makes a cluster's folder for a belt that runs as root on one of its managers.
 public final class OwnNodeFolder {
@@ -28,13 +27,20 @@ public final class OwnNodeFolder {
         try {
             new ClusterKeys(scratch, clock).ensureClientCertificate("nobody");
             Duration timeout = invocation.limits().timeout();
-            try (var client = ClusterClient.of(Credentials.read(scratch.certificates()), "localhost", ClusterClient.PORT,
-                    _ -> UnixLink.open(Path.of(NodePaths.SOCKET)), Patience.of(timeout, timeout), "")) {
+            try (var client =
+                    ClusterClient.of(
+                            Credentials.read(scratch.certificates()),
+                            "localhost",
+                            ClusterClient.PORT,
+                            _ -> UnixLink.open(Path.of(NodePaths.SOCKET)),
+                            Patience.of(timeout, timeout),
+                            "")) {
                 mirrored = MirroredFolder.fetch(client);
             }
         } finally {
             scratch.remove();
         }
-        new ClusterKeys(mirrored.writeOwn(invocation.workspace(), clock), clock).ensureClientCertificate(GroupLabels.SERVICE);
+        new ClusterKeys(mirrored.writeOwn(invocation.workspace(), clock), clock)
+                .ensureClientCertificate(GroupLabels.SERVICE);
     }
 }

@@ -129,7 +129,7 @@ final class ControllerService {
     void install(List<Machine> managers, ClusterChanges changes, Progress progress)
             throws InterruptedException {
         context.cluster().markShared();
-program.install(managers, progress);
+        program.install(managers, progress);
         for (Machine machine : managers) {
             changes.nodes()
                     .changeLabels(
