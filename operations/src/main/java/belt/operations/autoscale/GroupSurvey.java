@@ -53,6 +53,11 @@ final class GroupSurvey {
     private Set<String> listedFor = Set.of();
     private final Set<String> futile = new HashSet<>();
 
+    /// By the pattern of a group: since when it has an empty machine while tasks wait, and whether it has in this look.
+    private final Map<String, Instant> emptySince = new HashMap<>();
+
+    private final Set<String> emptySeen = new HashSet<>();
+
     GroupSurvey(ClusterContext context, Offers offers) {
         this.context = context;
         this.offers = offers;
@@ -134,6 +139,8 @@ final class GroupSurvey {
             spare.forEach(id -> spareSince.putIfAbsent(id, now));
         }
         futile.retainAll(waiting);
+        emptySince.keySet().retainAll(emptySeen);
+        emptySeen.clear();
         return new Situation(
                 rules,
                 groups,
@@ -227,7 +234,13 @@ final class GroupSurvey {
             if (serving.stream()
                     .anyMatch(room::isEmpty)) { // the scheduler knows an obstacle that is not
                 // computed here
-                hopeful.forEach(service -> futile.add(key(group, service)));
+                Instant now = context.environment().clock().instant();
+                // one look may be older than the scheduler's answer to a node that has just come
+                if (!now.isBefore(
+                        emptySince.computeIfAbsent(group.pattern(), _ -> now).plus(SETTLING))) {
+                    hopeful.forEach(service -> futile.add(key(group, service)));
+                }
+                emptySeen.add(group.pattern());
                 return Room.Need.NONE;
             }
         }

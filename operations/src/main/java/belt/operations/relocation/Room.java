@@ -204,12 +204,22 @@ public final class Room {
 
     /// A volume or folder whose content would be lost with a node.
     public Optional<String> findData(NodeSummary node) {
+        // the cluster forgets the tasks of a service that is scaled to 0, and with them where its
+        // data is
+        Stream<LocalMount> resting =
+                services.values().stream()
+                        .filter(service ->
+                                service.mode().equals("replicated")
+                                        && service.desired() == 0
+                                        && scheduling.of(service.id()).allows(PlannedNode.of(node)))
+                        .flatMap(service -> LocalMount.unclaimed(service).stream());
         return Stream.concat(
                         claims.stream()
                                 .filter(claim -> claim.nodeId().equals(node.id()))
                                 .map(claim -> "volume " + claim.volume()),
-                        tasks.started(node.id()).stream()
-                                .flatMap(Room::mounts)
+                        Stream.concat(
+                                        tasks.started(node.id()).stream().flatMap(Room::mounts),
+                                        resting)
                                 .map(LocalMount::text))
                 .findFirst();
     }
