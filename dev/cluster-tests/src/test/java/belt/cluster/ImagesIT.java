@@ -106,9 +106,9 @@ class ImagesIT extends SharedCluster {
         aFailingBuildShowsItsLastLines();
         aWorkerBuildsIfItIsLabelled();
         imagesArePushed();
-        aPushedImageIsABase();
         aPublicImageIsPulledOnce();
         aFullDiskLosesOnlyUnusedImages();
+        aPushedImageIsABase();
     }
 
     private void anUnchangedSourceBuildsAndRestartsNothing() {
