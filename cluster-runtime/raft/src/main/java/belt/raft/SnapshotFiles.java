@@ -25,7 +25,11 @@ final class SnapshotFiles {
             @Nullable LogCipher cipher)
             throws IOException {
         Path target = storage.getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
-        AtomicFile.of(target).write(content(store, cipher));
+        if (cipher == null) {
+            AtomicFile.of(target).write(store::save);
+        } else {
+            AtomicFile.of(target).write(content(store, cipher));
+        }
         MD5Hash md5 = MD5FileUtil.computeAndSaveMd5ForFile(target.toFile());
         AtomicFile.syncFolder(target.resolveSibling("."));
         storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(target, md5), at));

@@ -58,11 +58,13 @@ final class StoreMachine extends BaseStateMachine {
         /// @param refused whether the others refused it a vote because it is no member any more
         void serverStopped(boolean refused);
 
-        /// Reports the bytes of entries applied since the last snapshot.
+        /// Reports by how many bytes the entries since the last snapshot exceed what its tasks would take.
         void grown(long bytes);
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreMachine.class);
+
+    private static final long SNAPSHOT_BYTES_PER_TASK = 100;
 
     private final Store store;
     private final Events events;
@@ -175,7 +177,10 @@ final class StoreMachine extends BaseStateMachine {
         int stored = bytes + 8; // length and checksum
         appliedBytes.addAndGet(stored);
         bytesSinceSnapshot += stored;
-        events.grown(bytesSinceSnapshot);
+        // a snapshot costs as much as the state is large: the log may grow by about as much
+        events.grown(
+                bytesSinceSnapshot
+                        - SNAPSHOT_BYTES_PER_TASK * store.read(view -> view.tasks().size()));
     }
 
     @Override

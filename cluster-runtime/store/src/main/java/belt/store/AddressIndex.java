@@ -16,10 +16,6 @@ import java.util.Optional;
 final class AddressIndex {
     private final Map<String, List<AddressPool>> pools = new HashMap<>();
 
-    void clear() {
-        pools.clear();
-    }
-
     /// Adds a network, without any allocated addresses.
     void put(Network network) {
         pools.put(network.id(), network.subnets().stream().map(AddressIndex::pool).toList());

@@ -34,6 +34,10 @@ final class Applier {
     private final StoredNetworks networks;
     private final StoredClaims claims;
 
+    // Tasks that change together share these objects.
+    private Meta lastMeta = Meta.NEW;
+    private TaskStatus lastStatus = TaskStatus.of(TaskState.NEW, Instant.EPOCH);
+
     Applier(Tables tables) {
         this.tables = tables;
         this.tickets = new Tickets(tables);
@@ -323,13 +327,15 @@ final class Applier {
     }
 
     private void assign(Action.AssignTasks assign, Instant at, List<Change> changes) {
-        ServiceId service = assign.serviceId();
-        Optional<ServiceSpec> spec = tables.replicatedSpec(service, assign.specVersion());
-        if (tables.service(service).isEmpty() || spec.isEmpty()) {
+        ServiceId service = tables.service(assign.serviceId()).map(Service::id).orElse(null);
+        Optional<ServiceSpec> spec =
+                tables.replicatedSpec(assign.serviceId(), assign.specVersion());
+        if (service == null || spec.isEmpty()) {
             return;
         }
         List<Network> own = networks.of(spec.get());
         var meta = new Meta(tables.version, at, at);
+        var assigned = TaskStatus.of(TaskState.ASSIGNED, at);
         for (Action.NewTask wanted : assign.tasks()) {
             Node node = tables.nodeByNumber(wanted.nodeNumber()).orElse(null);
             Task before = tables.task(wanted.id()).orElse(null);
@@ -343,14 +349,14 @@ final class Applier {
             putTask(
                     before,
                     new Task(
-                            wanted.id(),
+                            before == null ? wanted.id() : before.id(),
                             tables.nextTaskNumber++,
                             meta,
                             service,
                             assign.specVersion(),
                             wanted.slot(),
                             node.id(),
-                            TaskStatus.of(TaskState.ASSIGNED, at),
+                            assigned,
                             wanted.desired(),
                             assign.jobIteration(),
                             addresses.get()),
@@ -382,17 +388,21 @@ final class Applier {
                                             ? last.container()
                                             : report.container(),
                                     report.ports());
-                    putTask(
-                            task,
-                            task.withStatus(status, task.meta().next(tables.version, at)),
-                            changes);
+                    lastStatus = status.equals(lastStatus) ? lastStatus : status;
+                    putTask(task, task.withStatus(lastStatus, nextMeta(task, at)), changes);
                 });
     }
 
     private void desire(Task task, TaskState desired, Instant at, List<Change> changes) {
         if (desired.after(task.desired())) {
-            putTask(task, task.withDesired(desired, task.meta().next(tables.version, at)), changes);
+            putTask(task, task.withDesired(desired, nextMeta(task, at)), changes);
         }
+    }
+
+    private Meta nextMeta(Task task, Instant at) {
+        Meta next = task.meta().next(tables.version, at);
+        lastMeta = next.equals(lastMeta) ? lastMeta : next;
+        return lastMeta;
     }
 
     private void putTask(@Nullable Task before, Task after, List<Change> changes) {

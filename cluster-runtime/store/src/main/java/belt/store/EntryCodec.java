@@ -1,6 +1,7 @@
 package belt.store;
 
 import belt.core.BeltException;
+import belt.core.RandomId;
 import belt.core.codec.MalformedException;
 import belt.core.codec.RecordCodec;
 import belt.core.codec.WireReader;
@@ -8,7 +9,6 @@ import belt.core.codec.WireWriter;
 import belt.model.ServiceId;
 import belt.model.TaskId;
 import belt.model.TaskState;
-import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class EntryCodec {
     private static final int ASSIGN = 1;
     private static final int REPORT = 2;
     private static final int DESIRE = 3;
-    private static final int ID_BYTES = 17;
+
     private static final TaskState[] STATES = TaskState.values();
 
     private EntryCodec() {}
@@ -273,15 +273,10 @@ public final class EntryCodec {
     /// 25 characters of base 36 fit into 17 bytes. Text of another form is rejected: every id is generated in this
     /// form.
     static void writeId(WireWriter out, String id) {
-        byte[] raw = new BigInteger(id, 36).toByteArray();
-        byte[] fixed = new byte[ID_BYTES];
-        int length = Math.min(raw.length, ID_BYTES);
-        System.arraycopy(raw, raw.length - length, fixed, ID_BYTES - length, length);
-        out.writeRaw(fixed);
+        out.writeRaw(RandomId.pack(id));
     }
 
     static String readId(WireReader in) {
-        String text = new BigInteger(1, in.readRaw(ID_BYTES)).toString(36);
-        return "0".repeat(Math.max(0, 25 - text.length())) + text;
+        return RandomId.unpack(in.readRaw(RandomId.BYTES));
     }
 }

@@ -1,5 +1,6 @@
 package belt.store;
 
+import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.core.codec.MalformedException;
 import belt.core.codec.RecordCodec;
@@ -10,6 +11,7 @@ import belt.model.Cluster;
 import belt.model.JoinTicket;
 import belt.model.Network;
 import belt.model.Node;
+import belt.model.NodeId;
 import belt.model.PastChange;
 import belt.model.Service;
 import belt.model.ServiceId;
@@ -17,7 +19,11 @@ import belt.model.ServiceSpec;
 import belt.model.StoredFile;
 import belt.model.Task;
 import belt.model.VolumeClaim;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 
 /// Encodes snapshots: a magic word, the format, the counters, then one tagged record per object. Contains only
 /// replicated state, in a fixed order: managers with the same state write the same bytes.
@@ -58,34 +64,40 @@ final class SnapshotCodec {
     private static final int CLAIM = 11;
     private static final int END = 99;
 
+    private static final int CHUNK_BYTES = 32 << 10;
+
     private record StoredSpec(ServiceId service, long version, ServiceSpec spec) {}
+
+    private record Tagged(int tag, Record object) {}
 
     private SnapshotCodec() {}
 
-    static byte[] encode(Tables tables) {
-        var out = new WireWriter(1 << 16);
+    /// Lists the objects, which are immutable, so that they can be written while the tables change.
+    static AtomicFile.Content capture(Tables tables) {
+        var out = new WireWriter(2 * CHUNK_BYTES);
         out.writeString(MAGIC);
         out.writeVarint(format(tables));
         out.writeVarint(tables.version);
         out.writeVarint(tables.nextNodeNumber);
         out.writeVarint(tables.nextTaskNumber);
+        var objects = new ArrayList<Tagged>();
         Cluster cluster = tables.cluster();
         if (cluster != null) {
-            put(out, CLUSTER, cluster);
+            put(objects, CLUSTER, cluster);
         }
         tables.nodes().stream()
                 .sorted(Comparator.comparingLong(Node::number))
-                .forEach(node -> put(out, NODE, SoftState.replicated(node)));
+                .forEach(node -> put(objects, NODE, SoftState.replicated(node)));
         // before all objects that have addresses on them
         tables.networks().stream()
                 .sorted(Comparator.comparing(Network::id))
-                .forEach(network -> put(out, NETWORK, tables.addresses().withLast(network)));
+                .forEach(network -> put(objects, NETWORK, tables.addresses().withLast(network)));
         tables.attachedContainers().stream()
                 .sorted(Comparator.comparing(AttachedContainer::id))
-                .forEach(container -> put(out, ATTACHED, container));
+                .forEach(container -> put(objects, ATTACHED, container));
         tables.services().stream()
                 .sorted(Comparator.comparing(Service::id))
-                .forEach(service -> put(out, SERVICE, service));
+                .forEach(service -> put(objects, SERVICE, service));
         tables.specs().entrySet().stream()
                 .map(each ->
                         new StoredSpec(
@@ -93,21 +105,30 @@ final class SnapshotCodec {
                 .sorted(
                         Comparator.comparing(StoredSpec::service)
                                 .thenComparingLong(StoredSpec::version))
-                .forEach(spec -> put(out, SPEC, spec));
-        tables.tasks().stream()
-                .filter(task -> task.number() != 0)
-                .sorted(Comparator.comparingLong(Task::number))
-                .forEach(task -> put(out, TASK, SoftState.replicated(task)));
+                .forEach(spec -> put(objects, SPEC, spec));
+        List<Task> tasks = tables.numberedTasks();
+        int beforeTasks = objects.size();
         tables.tickets().stream()
                 .sorted(Comparator.comparing(JoinTicket::id))
-                .forEach(ticket -> put(out, TICKET, ticket));
+                .forEach(ticket -> put(objects, TICKET, ticket));
         tables.files().stream()
                 .sorted(Comparator.comparing(StoredFile::id))
-                .forEach(file -> put(out, FILE, file));
-        tables.history().forEach(change -> put(out, CHANGE, change));
-        tables.claims().forEach(claim -> put(out, CLAIM, claim));
-        out.writeVarint(END);
-        return out.toArray();
+                .forEach(file -> put(objects, FILE, file));
+        tables.history().forEach(change -> put(objects, CHANGE, change));
+        tables.claims().forEach(claim -> put(objects, CLAIM, claim));
+        return target -> {
+            for (Tagged each : objects.subList(0, beforeTasks)) {
+                write(out, each.tag(), each.object(), target);
+            }
+            for (Task task : tasks) {
+                write(out, TASK, SoftState.replicated(task), target);
+            }
+            for (Tagged each : objects.subList(beforeTasks, objects.size())) {
+                write(out, each.tag(), each.object(), target);
+            }
+            out.writeVarint(END);
+            out.moveTo(target);
+        };
     }
 
     private static int format(Tables tables) {
@@ -129,14 +150,22 @@ final class SnapshotCodec {
                 : tables.files().isEmpty() ? WITHOUT_FILES : WITHOUT_NETWORKS;
     }
 
-    private static void put(WireWriter out, int tag, Record object) {
+    private static void put(List<Tagged> objects, int tag, Record object) {
+        objects.add(new Tagged(tag, object));
+    }
+
+    private static void write(WireWriter out, int tag, Record object, OutputStream target)
+            throws IOException {
         out.writeVarint(tag);
         int start = out.beginNested();
         RecordCodec.of(object.getClass()).write(out, object);
         out.endNested(start);
+        if (out.size() >= CHUNK_BYTES) {
+            out.moveTo(target);
+        }
     }
 
-    static void decode(byte[] bytes, Tables tables) {
+    static Tables decode(byte[] bytes) {
         var in = new WireReader(bytes);
         try {
             if (!in.readString().equals(MAGIC)) {
@@ -148,20 +177,30 @@ final class SnapshotCodec {
                         StoreProblem.NEWER_FORMAT,
                         "the snapshot has format " + format + ", this beltd reads up to " + FORMAT);
             }
-            read(in, new Tables()); // dry run: a damaged snapshot must not be loaded in part
-            tables.clear();
-            read(start(bytes), tables);
+            var tables = new Tables();
+            read(in, tables);
+            return tables;
         } catch (MalformedException | IllegalArgumentException e) {
             throw new BeltException.OperationFailed(
                     StoreProblem.DAMAGED, "the snapshot cannot be read: " + e.getMessage(), e);
         }
     }
 
-    private static WireReader start(byte[] bytes) {
-        var in = new WireReader(bytes);
-        in.readString();
-        in.readVarint();
-        return in;
+    /// The task with the ids that its service and node already have in memory.
+    private static Task sharingIds(Task task, Tables tables) {
+        NodeId node = task.nodeId();
+        return new Task(
+                task.id(),
+                task.number(),
+                task.meta(),
+                tables.service(task.serviceId()).map(Service::id).orElse(task.serviceId()),
+                task.specVersion(),
+                task.slot(),
+                node == null ? null : tables.node(node).map(Node::id).orElse(node),
+                task.status(),
+                task.desired(),
+                task.jobIteration(),
+                task.attachments());
     }
 
     private static void read(WireReader in, Tables tables) {
@@ -182,7 +221,8 @@ final class SnapshotCodec {
                     StoredSpec stored = RecordCodec.of(StoredSpec.class).read(object);
                     tables.putSpec(stored.service(), stored.version(), stored.spec());
                 }
-                case TASK -> tables.put(RecordCodec.of(Task.class).read(object));
+                case TASK ->
+                        tables.put(sharingIds(RecordCodec.of(Task.class).read(object), tables));
                 case TICKET -> tables.put(RecordCodec.of(JoinTicket.class).read(object));
                 case FILE -> tables.put(RecordCodec.of(StoredFile.class).read(object));
                 case NETWORK -> tables.add(RecordCodec.of(Network.class).read(object));

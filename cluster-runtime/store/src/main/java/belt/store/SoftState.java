@@ -71,7 +71,11 @@ final class SoftState {
     }
 
     void reset() {
-        for (Task task : List.copyOf(tables.tasks())) {
+        for (Task task :
+                tables.tasks().stream()
+                        .filter(each ->
+                                each.state().before(TaskState.RUNNING) || each.number() == 0)
+                        .toList()) {
             if (task.number() == 0) {
                 tables.remove(task);
             } else {

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -18,9 +20,9 @@ import java.util.function.Function;
 /// tasks have no number and soft states lie between two replicated ones.
 public final class Store {
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
-    private final Tables tables = new Tables();
-    private final Applier applier = new Applier(tables);
-    private final SoftState softState = new SoftState(tables);
+    private Tables tables = new Tables();
+    private Applier applier = new Applier(tables);
+    private SoftState softState = new SoftState(tables);
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
 
     /// Reads the tables. The view must not escape the function; the objects in it may.
@@ -94,12 +96,11 @@ public final class Store {
         }
     }
 
-    /// Writes the replicated tables. Readers continue, writers wait.
+    /// Writes the replicated tables as they are now. Writers wait only until the objects are listed.
     ///
     /// @throws IOException if writing to the stream fails
     public void save(OutputStream out) throws IOException {
-        byte[] bytes = read(_ -> SnapshotCodec.encode(tables));
-        out.write(bytes);
+        read(_ -> SnapshotCodec.capture(tables)).writeTo(out);
     }
 
     /// Replaces everything by what {@link #save} wrote.
@@ -107,10 +108,12 @@ public final class Store {
     /// @throws IOException if the stream cannot be read
     /// @throws belt.core.BeltException.OperationFailed if it was written by a newer version, or is damaged
     public void load(InputStream in) throws IOException {
-        byte[] bytes = in.readAllBytes();
+        Tables loaded = SnapshotCodec.decode(in.readAllBytes());
         lock.writeLock().lock();
         try {
-            SnapshotCodec.decode(bytes, tables);
+            tables = loaded;
+            applier = new Applier(loaded);
+            softState = new SoftState(loaded);
             publish(List.of(new Change.OfEverything()));
         } finally {
             lock.writeLock().unlock();
@@ -119,8 +122,16 @@ public final class Store {
 
     private void publish(List<Change> changes) {
         if (!changes.isEmpty()) {
-            var all = List.copyOf(changes);
-            watches.forEach(watch -> watch.offer(all));
+            var kinds = new HashSet<Class<?>>();
+            Class<?> last = null;
+            for (Change change : changes) {
+                if (change.getClass() != last) {
+                    last = change.getClass();
+                    kinds.add(last);
+                }
+            }
+            List<Change> all = Collections.unmodifiableList(changes);
+            watches.forEach(watch -> watch.offer(all, kinds));
         }
     }
 }

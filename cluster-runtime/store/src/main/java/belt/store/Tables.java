@@ -16,6 +16,7 @@ import belt.model.ServiceSpec;
 import belt.model.StoredFile;
 import belt.model.Task;
 import belt.model.TaskId;
+import belt.model.TaskState;
 import belt.model.VolumeClaim;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -49,10 +50,7 @@ final class Tables implements View {
     // old specs that only the leader's soft tasks still use: no other manager has them
     private final Map<SpecKey, ServiceSpec> softSpecs = new HashMap<>();
     private final Map<SpecKey, Integer> softSpecUsers = new HashMap<>();
-    private final Map<TaskId, Task> tasks = new LinkedHashMap<>();
-    private final Map<Long, TaskId> taskNumbers = new HashMap<>();
-    private final Map<ServiceId, Map<TaskId, Task>> tasksByService = new HashMap<>();
-    private final Map<NodeId, Map<TaskId, Task>> tasksByNode = new HashMap<>();
+    private final StoredTasks tasks = new StoredTasks();
     private final Map<String, JoinTicket> tickets = new LinkedHashMap<>();
     private final Map<String, VolumeClaim> claims = new TreeMap<>();
     private final Map<String, StoredFile> files = new LinkedHashMap<>();
@@ -65,37 +63,6 @@ final class Tables implements View {
     long version;
     long nextNodeNumber = 1;
     long nextTaskNumber = 1;
-
-    void clear() {
-        cluster = null;
-        List.of(
-                        nodes,
-                        nodeNumbers,
-                        managers,
-                        services,
-                        serviceNames,
-                        specs,
-                        specUsers,
-                        softSpecs,
-                        softSpecUsers,
-                        tasks,
-                        taskNumbers,
-                        tasksByService,
-                        tasksByNode,
-                        tickets,
-                        claims,
-                        files,
-                        networks,
-                        networkNames,
-                        attached)
-                .forEach(Map::clear);
-        history.clear();
-        addresses.clear();
-        ingress = null;
-        version = 0;
-        nextNodeNumber = 1;
-        nextTaskNumber = 1;
-    }
 
     void put(Cluster value) {
         cluster = value;
@@ -181,7 +148,10 @@ final class Tables implements View {
 
     private void releaseSpec(Task task) {
         SpecKey key = specKey(task);
-        users(task).computeIfPresent(key, (_, users) -> users == 1 ? null : users - 1);
+        if (users(task).computeIfPresent(key, (_, users) -> users == 1 ? null : users - 1)
+                != null) {
+            return;
+        }
         if (!softSpecUsers.containsKey(key)) {
             softSpecs.remove(key);
         }
@@ -189,64 +159,25 @@ final class Tables implements View {
     }
 
     void put(Task task) {
-        Task before = tasks.put(task.id(), task);
+        Task before = tasks.put(task);
         hold(before == null ? List.of() : held(before), held(task));
         boolean sameUse =
                 before != null
                         && (before.number() == 0) == (task.number() == 0)
-                        && specKey(before).equals(specKey(task));
+                        && before.specVersion() == task.specVersion()
+                        && before.serviceId().equals(task.serviceId());
         if (!sameUse) {
             useSpec(task);
         }
         if (before != null && !sameUse) {
             releaseSpec(before);
         }
-        if (before != null && !before.serviceId().equals(task.serviceId())) {
-            unindexService(before);
-        }
-        if (before != null && before.nodeId() != null && !before.nodeId().equals(task.nodeId())) {
-            unindexNode(before);
-        }
-        if (task.number() != 0) {
-            taskNumbers.put(task.number(), task.id());
-        }
-        tasksByService
-                .computeIfAbsent(task.serviceId(), _ -> new LinkedHashMap<>())
-                .put(task.id(), task);
-        if (task.nodeId() != null) {
-            tasksByNode
-                    .computeIfAbsent(task.nodeId(), _ -> new LinkedHashMap<>())
-                    .put(task.id(), task);
-        }
     }
 
     void remove(Task task) {
-        tasks.remove(task.id());
+        tasks.remove(task);
         hold(held(task), List.of());
-        taskNumbers.remove(task.number());
-        unindexService(task);
-        unindexNode(task);
         releaseSpec(task);
-    }
-
-    private void unindexService(Task task) {
-        tasksByService.computeIfPresent(
-                task.serviceId(),
-                (_, map) -> {
-                    map.remove(task.id());
-                    return map.isEmpty() ? null : map;
-                });
-    }
-
-    private void unindexNode(Task task) {
-        if (task.nodeId() != null) {
-            tasksByNode.computeIfPresent(
-                    task.nodeId(),
-                    (_, map) -> {
-                        map.remove(task.id());
-                        return map.isEmpty() ? null : map;
-                    });
-        }
     }
 
     /// The addresses that a task holds: none once it has ended.
@@ -293,7 +224,7 @@ final class Tables implements View {
         // a network recreated with the same id: tasks that are still stopping may have addresses on
         // the old one
         services.values().forEach(each -> addresses.take(each.virtualAddresses()));
-        tasks.values().forEach(each -> addresses.take(held(each)));
+        tasks.all().forEach(each -> addresses.take(held(each)));
         attached.values().forEach(each -> addresses.take(List.of(each.attachment())));
     }
 
@@ -409,29 +340,47 @@ final class Tables implements View {
 
     @Override
     public Collection<Task> tasks() {
-        return Collections.unmodifiableCollection(tasks.values());
+        return tasks.all();
     }
 
     @Override
     public Optional<Task> task(TaskId id) {
-        return Optional.ofNullable(tasks.get(id));
+        return Optional.ofNullable(tasks.find(id));
     }
 
     @Override
     public Optional<Task> taskByNumber(long number) {
-        return Optional.ofNullable(taskNumbers.get(number)).flatMap(this::task);
+        return Optional.ofNullable(tasks.find(number));
     }
 
     @Override
     public Collection<Task> tasksOf(ServiceId service) {
-        return Collections.unmodifiableCollection(
-                tasksByService.getOrDefault(service, Map.of()).values());
+        return tasks.of(service);
     }
 
     @Override
     public Collection<Task> tasksOn(NodeId node) {
-        return Collections.unmodifiableCollection(
-                tasksByNode.getOrDefault(node, Map.of()).values());
+        return tasks.on(node);
+    }
+
+    @Override
+    public int count(TaskState state) {
+        return tasks.count(state);
+    }
+
+    @Override
+    public int countOf(ServiceId service, TaskState state) {
+        return tasks.count(service, state);
+    }
+
+    @Override
+    public int countOn(NodeId node, TaskState state) {
+        return tasks.count(node, state);
+    }
+
+    /// The replicated tasks, by their numbers.
+    List<Task> numberedTasks() {
+        return tasks.numbered();
     }
 
     @Override

@@ -14,6 +14,7 @@ import belt.model.ServiceSpec;
 import belt.model.StoredFile;
 import belt.model.Task;
 import belt.model.TaskId;
+import belt.model.TaskState;
 import belt.model.VolumeClaim;
 import java.util.Collection;
 import java.util.Optional;
@@ -55,6 +56,13 @@ public interface View {
     Collection<Task> tasksOf(ServiceId service);
 
     Collection<Task> tasksOn(NodeId node);
+
+    /// How many tasks are observed in a state. Like the next two, it looks at no task.
+    int count(TaskState state);
+
+    int countOf(ServiceId service, TaskState state);
+
+    int countOn(NodeId node, TaskState state);
 
     Collection<JoinTicket> tickets();
 

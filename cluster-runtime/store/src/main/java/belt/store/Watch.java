@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -61,6 +62,9 @@ public final class Watch implements AutoCloseable {
         if (commits.isEmpty()) {
             return closed ? null : List.of();
         }
+        if (commits.size() == 1) {
+            return commits.remove();
+        }
         var all = new ArrayList<Change>();
         commits.forEach(all::addAll);
         commits = new ArrayDeque<>();
@@ -83,12 +87,19 @@ public final class Watch implements AutoCloseable {
         }
     }
 
-    void offer(List<Change> changes) {
-        List<Change> wanted =
-                kinds.length == 0 ? changes : changes.stream().filter(this::wants).toList();
-        if (wanted.isEmpty()) {
+    /// @param present the kinds of these changes: most watches want all of them, or none
+    void offer(List<Change> changes, Set<Class<?>> present) {
+        int fitting = 0;
+        for (Class<?> kind : present) {
+            fitting += wants(kind) ? 1 : 0;
+        }
+        if (fitting == 0) {
             return;
         }
+        List<Change> wanted =
+                fitting == present.size()
+                        ? changes
+                        : changes.stream().filter(each -> wants(each.getClass())).toList();
         lock.lock();
         try {
             if (!closed) {
@@ -100,13 +111,13 @@ public final class Watch implements AutoCloseable {
         }
     }
 
-    private boolean wants(Change change) {
+    private boolean wants(Class<?> change) {
         for (Class<?> kind : kinds) {
-            if (kind.isInstance(change)) {
+            if (kind.isAssignableFrom(change)) {
                 return true;
             }
         }
-        return change instanceof Change.OfEverything;
+        return kinds.length == 0 || change == Change.OfEverything.class;
     }
 
     @Override

@@ -27,6 +27,6 @@ class CodecFuzzTest {
         Fuzz.bytes(
                         golden("SnapshotCodecTest", SnapshotCodec.FORMAT),
                         BeltException.OperationFailed.class)
-                .decode(bytes -> SnapshotCodec.decode(bytes, new Tables()));
+                .decode(SnapshotCodec::decode);
     }
 }

@@ -82,7 +82,7 @@ final class FaultyCluster {
             case Fault.Stopped(int manager) -> managers.get(manager).stop(true);
             case Fault.OneWay(int from, int to) -> network.drop(from, to, true);
             case Fault.Isolated(int manager) -> isolate(manager, true);
-            case Fault.DiskFull(int manager) -> managers.get(manager).fillDisk();
+            case Fault.DiskFull(int manager) -> managers.get(manager).disk().fill();
             case Fault.ClockMoved(int manager, int seconds) ->
                     managers.get(manager).clock().move(seconds);
         }
@@ -94,7 +94,7 @@ final class FaultyCluster {
             case Fault.Stopped(int manager) -> managers.get(manager).stop(false);
             case Fault.OneWay(int from, int to) -> network.drop(from, to, false);
             case Fault.Isolated(int manager) -> isolate(manager, false);
-            case Fault.DiskFull(int manager) -> managers.get(manager).freeDisk();
+            case Fault.DiskFull(int manager) -> managers.get(manager).disk().free();
             case Fault.ClockMoved(int manager, _) -> managers.get(manager).clock().move(0);
         }
     }

@@ -5,7 +5,9 @@ import belt.linux.ControlGroup;
 import belt.linux.MountTable;
 import belt.pki.OperatorCa;
 import belt.pki.Pem;
+import belt.simulator.Programs;
 import belt.simulator.SimulationFailed;
+import belt.simulator.SmallDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// `beltd` as a manager in a network namespace, with its state on a file system of its own. Its process can be killed or
 /// stopped, and its disk filled.
 final class FaultyManager {
-    private static final String DISK_SIZE = "size=192m";
+    private static final int DISK_MB = 192;
 
     /// The names of the cluster's networks are the same on every manager.
     private static final String OWN_NAMESPACES =
@@ -30,7 +32,6 @@ final class FaultyManager {
 
     private static final Executor LATER = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
-    private static final int FILL_STEP = 1 << 16;
     private static final Duration END = Duration.ofSeconds(10);
 
     private final Path beltd;
@@ -54,8 +55,7 @@ final class FaultyManager {
             throws IOException, InterruptedException, SimulationFailed {
         String name = FaultyNetwork.name(number);
         Path folder = Files.createDirectories(parent.resolve(name));
-        Path state = Files.createDirectories(folder.resolve("state"));
-        Programs.run("mount", "-t", "tmpfs", "-o", DISK_SIZE, "tmpfs", state.toString());
+        Path state = SmallDisk.mount(folder.resolve("state"), DISK_MB).folder();
         Path tls = Files.createDirectories(folder.resolve("tls"));
         KeyPair key = OperatorCa.newKeyPair();
         Files.writeString(tls.resolve("ca.pem"), ca.rootPem());
@@ -153,33 +153,8 @@ final class FaultyManager {
         }
     }
 
-    /// Leaves no byte free.
-    void fillDisk() {
-        try (var filler = Files.newOutputStream(filler())) {
-            for (int size = FILL_STEP; size > 0; size /= 16) {
-                fill(filler, new byte[size]);
-            }
-        } catch (IOException _) {
-            // full
-        }
-    }
-
-    private static void fill(java.io.OutputStream filler, byte[] zeros) {
-        try {
-            while (true) {
-                filler.write(zeros);
-            }
-        } catch (IOException _) {
-            // so many do not fit any more
-        }
-    }
-
-    void freeDisk() throws IOException {
-        Files.deleteIfExists(filler());
-    }
-
-    private Path filler() {
-        return folder.resolve("state").resolve("filler");
+    SmallDisk disk() {
+        return new SmallDisk(folder.resolve("state"));
     }
 
     String logTail() throws IOException {
@@ -210,6 +185,6 @@ final class FaultyManager {
         stop(false);
         kill();
         endTasks();
-        Programs.run("umount", folder.resolve("state").toString());
+        disk().unmount();
     }
 }

@@ -1,5 +1,6 @@
 package belt.faults;
 
+import belt.simulator.Programs;
 import belt.simulator.SimulationFailed;
 import java.io.IOException;
 

@@ -3,120 +3,159 @@ package belt.simulator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.ToDoubleFunction;
 
-/// The bounds for a run's measurements. CPU and bytes are bounds, wall time is an aim.
+/// The verdicts on a run. Counts, CPU, bytes and ratios are bounds, which fail it. Wall times depend on the machine and are aims, for the
+/// sizes that have one.
 final class Bounds {
-    static final double CPU_MILLIS = 0.4;
-    static final double LOG_BYTES = 200;
-    static final double SPREAD = 1.20;
-    static final double WRITE_SECONDS = 3;
-    static final double NODES_SECONDS = 15;
-    static final double JOINS_PER_SECOND = 600;
-    static final double LIST_MILLIS = 500;
+    private static final double CPU_MILLIS = 0.4;
+    private static final double LOG_BYTES = 200;
+    private static final double RATIO = 1.20;
+    private static final double JOINS_PER_SECOND = 600;
+    private static final double NODE_LIST_MILLIS = 500;
+    private static final int MILLION = 1_000_000;
 
-    /// SwarmKit on this project's reference machine with 10,000 tasks on 1,000 agents (peer-scale).
-    private record Peer(double cpuMillis, double logBytes, double seconds) {}
+    record Size(int managers, int agents, int tasks) {}
 
-    private static final Peer ONE = new Peer(1.24, 1000, 8.7);
-    private static final Peer THREE = new Peer(2.11, 1013, 21.5);
+    /// Until all tasks run.
+    private static final Map<Size, Double> SECONDS =
+            Map.of(
+                    new Size(1, 1_000, 10_000),
+                    4.0,
+                    new Size(3, 1_000, 10_000),
+                    6.0,
+                    new Size(1, 1_000, 100_000),
+                    3.0,
+                    new Size(3, 5_000, MILLION),
+                    60.0,
+                    new Size(3, 6_100, 2 * MILLION),
+                    180.0);
+
+    private record Peer(double seconds, double cpuMillis) {}
+
+    /// SwarmKit's best on two cores of an AMD EPYC guest, 2026-11-20.
+    private static final Map<Size, Peer> SWARMKIT =
+            Map.of(
+                    new Size(1, 1_000, 10_000),
+                    new Peer(8.7, 1.24),
+                    new Size(3, 1_000, 10_000),
+                    new Peer(21.5, 2.11),
+                    new Size(1, 1_000, 50_000),
+                    new Peer(55, 1.51),
+                    new Size(1, 1_000, 100_000),
+                    new Peer(156, 1.89),
+                    new Size(1, 5_000, 10_000),
+                    new Peer(48.8, 5.67));
 
     private final List<String> lines = new ArrayList<>();
     private boolean held = true;
 
-    void deployment(Deployment measured, int managers) {
-        Peer peer = managers == 1 ? ONE : THREE;
-        double wall = managers == 1 ? 4 : 6;
-        bound("leader CPU, ms per task", measured.cpuPerTask(), CPU_MILLIS, peer.cpuMillis());
+    /// Of the medians.
+    void deployment(Size size, List<Deployment> rounds) {
+        bound("leader CPU, ms per task", cpu(rounds), CPU_MILLIS);
         bound(
                 "log bytes per task and manager",
-                measured.logBytesPerTask(),
-                LOG_BYTES,
-                peer.logBytes());
-        lines.add(
-                line(
-                        measured.seconds() <= wall ? "pass" : "miss",
-                        "all RUNNING, s (aim; the disk's and neighbours' too)",
-                        measured.seconds(),
-                        wall,
-                        String.format(
-                                Locale.ROOT,
-                                "SwarmKit %.2f, ratio %.2f",
-                                peer.seconds(),
-                                measured.seconds() / peer.seconds())));
+                median(rounds, each -> each.start().perTask().logBytes()),
+                LOG_BYTES);
+        Double seconds = SECONDS.get(size);
+        if (seconds != null) {
+            aim("all RUNNING, s", median(rounds, each -> each.start().seconds()), seconds);
+        }
+        if (size.tasks() == MILLION) {
+            aim("service ls, p99 in ms", median(rounds, each -> each.start().lists().p99()), 50);
+            aim(
+                    "a label's write, p99 in ms",
+                    median(rounds, each -> each.start().writes().p99()),
+                    100);
+            aim("removal, s", median(rounds, each -> each.removal().seconds()), 20);
+            aim(
+                    "longest collection in the removal, ms",
+                    median(rounds, each -> each.removal().pauseMillis()),
+                    200);
+        }
+        if (size.tasks() == MILLION / 10 && rounds.getFirst().update() != null) {
+            aim(
+                    "update, s",
+                    median(rounds, each -> Objects.requireNonNull(each.update()).seconds()),
+                    15);
+        }
+        Peer peer = SWARMKIT.get(size);
+        if (peer != null) {
+            lines.add(
+                    String.format(
+                            Locale.ROOT,
+                            "for reference, from another run of this size: SwarmKit %.1f s, %.2f ms per task",
+                            peer.seconds(),
+                            peer.cpuMillis()));
+        }
     }
 
-    /// The more expensive one may cost at most this much more than the cheaper one.
-    void spread(String what, double one, double other) {
-        double ratio = Math.max(one, other) / Math.min(one, other);
-        held &= ratio <= SPREAD;
-        lines.add(
-                line(
-                        ratio <= SPREAD ? "PASS" : "FAIL",
-                        "CPU per task, " + what,
-                        ratio,
-                        SPREAD,
-                        String.format(Locale.ROOT, "%.3f and %.3f ms", one, other)));
+    void scaling(List<Deployment> tenth, List<Deployment> whole) {
+        bound("leader CPU per task, against a tenth of the tasks", cpu(whole) / cpu(tenth), RATIO);
+    }
+
+    private static double cpu(List<Deployment> rounds) {
+        return median(rounds, each -> each.start().perTask().leaderCpu());
+    }
+
+    private static <T> double median(List<T> all, ToDoubleFunction<T> figure) {
+        return all.stream().mapToDouble(figure).sorted().toArray()[all.size() / 2];
     }
 
     /// @param handshakes per second, of connections that do nothing else
     void joining(JoinProgress.Span joins, double handshakes, double listMillis) {
-        lines.add(
-                line(
-                        joins.perSecond() >= JOINS_PER_SECOND ? "pass" : "miss",
-                        "joins a second from node "
-                                + joins.first()
-                                + " on (aim; the neighbours' too)",
-                        joins.perSecond(),
-                        JOINS_PER_SECOND,
-                        String.format(
-                                Locale.ROOT,
-                                "TLS alone %.0f, ratio %.2f",
-                                handshakes,
-                                joins.perSecond() / handshakes)));
-        atMost("the nodes are listed, ms", listMillis, LIST_MILLIS, "p99");
-    }
-
-    void calledDown(long times) {
-        atMost("nodes called down", (double) times, 0, "none has failed");
+        line(
+                joins.perSecond() >= JOINS_PER_SECOND ? "pass" : "miss",
+                String.format(
+                        Locale.ROOT,
+                        "joins a second from node %d on, %.2f of TLS alone",
+                        joins.first(),
+                        joins.perSecond() / handshakes),
+                joins.perSecond(),
+                "aim",
+                JOINS_PER_SECOND);
+        bound("the nodes are listed, ms", listMillis, NODE_LIST_MILLIS);
     }
 
     void failOver(List<FailOver> rounds) {
-        double[] writes = rounds.stream().mapToDouble(FailOver::writeSeconds).sorted().toArray();
-        atMost("a change is accepted, s", writes[writes.length / 2], WRITE_SECONDS, "median");
-        atMost(
-                "all nodes are back, s",
+        aim("a change is accepted, s", median(rounds, FailOver::writeSeconds), 2);
+        aim("all nodes are back, s", median(rounds, FailOver::nodesSeconds), 12);
+        bound("a change is accepted, s", median(rounds, FailOver::writeSeconds), 3);
+        bound(
+                "all nodes are back, s, longest",
                 rounds.stream().mapToDouble(FailOver::nodesSeconds).max().orElseThrow(),
-                NODES_SECONDS,
-                "longest");
+                15);
     }
 
-    private void atMost(String what, double measured, double most, String which) {
-        held &= measured <= most;
-        lines.add(line(measured <= most ? "PASS" : "FAIL", what, measured, most, which));
+    void flat(String what, double early, double late) {
+        bound(what + ", late against early", late / early, RATIO);
     }
 
-    private void bound(String what, double measured, double most, double peer) {
+    void none(String what, long count) {
+        bound(what, (double) count, 0);
+    }
+
+    private void bound(String what, double measured, double most) {
         held &= measured <= most;
+        line(measured <= most ? "PASS" : "FAIL", what, measured, "bound", most);
+    }
+
+    private void aim(String what, double measured, double most) {
+        line(measured <= most ? "pass" : "miss", what, measured, "aim", most);
+    }
+
+    private void line(String verdict, String what, double measured, String kind, double limit) {
         lines.add(
-                line(
-                        measured <= most ? "PASS" : "FAIL",
+                String.format(
+                        Locale.ROOT,
+                        "%s  %s: %.3f, %s %.2f",
+                        verdict,
                         what,
                         measured,
-                        most,
-                        String.format(
-                                Locale.ROOT, "SwarmKit %.2f, ratio %.2f", peer, measured / peer)));
-    }
-
-    private static String line(
-            String verdict, String what, double measured, double most, String beside) {
-        return String.format(
-                Locale.ROOT,
-                "%s  %s: %.3f, bound %.2f (%s)",
-                verdict,
-                what,
-                measured,
-                most,
-                beside);
+                        kind,
+                        limit));
     }
 
     boolean held() {

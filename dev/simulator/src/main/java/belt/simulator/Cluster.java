@@ -22,21 +22,20 @@ final class Cluster implements AutoCloseable {
 
     private final Path folder;
     private final boolean keep;
+    private final boolean mounted;
     private final List<ManagerProcess> managers = new ArrayList<>();
     private final SimulatedNodes nodes = new SimulatedNodes();
-    private int deployments;
 
-    private Cluster(Path folder, boolean keep) {
+    private Cluster(Path folder, Options options) {
         this.folder = folder;
-        this.keep = keep;
+        this.keep = options.keep();
+        this.mounted = options.mode() == Options.Mode.DRILL;
     }
 
     /// Starts the managers and forms a cluster of them.
     static Cluster start(Options options)
             throws IOException, InterruptedException, SimulationFailed {
-        var cluster =
-                new Cluster(
-                        Files.createTempDirectory(options.folder(), "belt-sim"), options.keep());
+        var cluster = new Cluster(Files.createTempDirectory(options.folder(), "belt-sim"), options);
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(cluster::endManagers));
         try {
             cluster.startManagers(options);
@@ -58,6 +57,11 @@ final class Cluster implements AutoCloseable {
             managers.add(next);
             next.api().join(next.host(), first.address(), token, DRAIN);
         }
+        if (options.networks()) {
+            nodes.withNetworks();
+            awaitQuiet();
+            first.api().createNetworks();
+        }
     }
 
     Path folder() {
@@ -66,7 +70,7 @@ final class Cluster implements AutoCloseable {
 
     ManagerProcess leader() throws IOException, SimulationFailed {
         for (ManagerProcess each : managers) {
-            if (each.api().leads()) {
+            if (each.alive() && each.api().leads()) {
                 return each;
             }
         }
@@ -155,7 +159,7 @@ final class Cluster implements AutoCloseable {
                 (leader.api().log().entries() - entries) / each);
     }
 
-    private static double seconds(long sinceNanos) {
+    static double seconds(long sinceNanos) {
         return (System.nanoTime() - sinceNanos) / 1e9;
     }
 
@@ -173,59 +177,18 @@ final class Cluster implements AutoCloseable {
         return (leader.usage().cpuMillis() - before.cpuMillis()) / (10 * seconds(began));
     }
 
-    private record Meter(
-            List<ProcessUsage> managers, List<ManagerApi.LogPosition> logs, ProcessUsage agents) {}
-
-    private Meter read() throws IOException, SimulationFailed {
-        var usages = new ArrayList<ProcessUsage>();
-        var logs = new ArrayList<ManagerApi.LogPosition>();
-        for (ManagerProcess each : managers) {
-            usages.add(each.usage());
-            logs.add(each.api().log());
-        }
-        return new Meter(usages, logs, ProcessUsage.own());
+    List<ManagerProcess> managers() {
+        return List.copyOf(managers);
     }
 
-    /// Deploys a service with that many tasks, and removes it once all of them run.
-    Deployment deploy(String label, int tasks)
-            throws IOException, InterruptedException, SimulationFailed {
-        awaitQuiet();
-        ManagerProcess leader = leader();
-        int lead = managers.indexOf(leader);
-        long startedBefore = nodes.started();
-        Meter before = read();
-        long began = System.nanoTime();
-        String service = leader.api().create("sim" + ++deployments, tasks);
-        // the store is queried only once the nodes have started all: querying costs the CPU that is
-        // being measured
-        await("start", tasks, Duration.ofMillis(2), () -> nodes.started() - startedBefore);
-        await("run", tasks, Duration.ofMillis(10), () -> leader.api().running(service));
-        double seconds = seconds(began);
-        Meter after = read();
-        leader.api().remove(service);
-        if (!nodes.awaitEmpty(GONE)) {
-            throw new SimulationFailed(
-                    "nodes still hold tasks " + GONE.toSeconds() + " s after their service went");
-        }
-        return new Deployment(
-                label,
-                nodes.size(),
-                tasks,
-                seconds,
-                cpu(before, after, lead),
-                others(before, after, lead),
-                logBytes(before, after),
-                after.logs().get(lead).entries() - before.logs().get(lead).entries(),
-                after.managers().get(lead).writtenBytes()
-                        - before.managers().get(lead).writtenBytes(),
-                after.agents().cpuMillis() - before.agents().cpuMillis(),
-                after.managers().get(lead).residentBytes());
+    SimulatedNodes nodes() {
+        return nodes;
     }
 
     /// Starts a service that stays.
     void run(int tasks) throws IOException, InterruptedException, SimulationFailed {
         ManagerApi api = leader().api();
-        String service = api.create("steady", tasks);
+        String service = api.create(new SimulatedService("steady", tasks));
         await("run", tasks, QUIET, () -> api.running(service));
     }
 
@@ -240,11 +203,16 @@ final class Cluster implements AutoCloseable {
                         .toList();
         FailOver measured = FailOver.measure(leader, others, nodes);
         leader.restart();
-        long entries = others.getFirst().log().entries();
+        awaitCatchUp(leader);
+        return measured;
+    }
+
+    void awaitCatchUp(ManagerProcess leader)
+            throws IOException, InterruptedException, SimulationFailed {
+        long entries = leader().api().log().entries();
         if (!Deadline.in(GONE).await(QUIET, () -> hasApplied(leader, entries))) {
             throw new SimulationFailed("the former leader does not catch up\n" + leader.logTail());
         }
-        return measured;
     }
 
     private static boolean hasApplied(ManagerProcess manager, long entries) {
@@ -274,11 +242,12 @@ final class Cluster implements AutoCloseable {
                         nodes.longestDelay().toMillis());
     }
 
-    private interface Count {
+    interface Count {
         long now() throws IOException, SimulationFailed;
     }
 
-    private void await(String what, long wanted, Duration every, Count count)
+    /// Until a count has reached a number.
+    void await(String what, long wanted, Duration every, Count count)
             throws IOException, InterruptedException, SimulationFailed {
         Deadline deadline = Deadline.in(RUNNING);
         long seen = count.now();
@@ -299,29 +268,8 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    private static long cpu(Meter before, Meter after, int manager) {
-        return after.managers().get(manager).cpuMillis()
-                - before.managers().get(manager).cpuMillis();
-    }
-
-    private long others(Meter before, Meter after, int lead) {
-        long sum = 0;
-        for (int i = 0; i < managers.size(); i++) {
-            sum += i == lead ? 0 : cpu(before, after, i);
-        }
-        return sum;
-    }
-
-    private long logBytes(Meter before, Meter after) {
-        long most = 0;
-        for (int i = 0; i < managers.size(); i++) {
-            most = Math.max(most, after.logs().get(i).bytes() - before.logs().get(i).bytes());
-        }
-        return most;
-    }
-
     /// Waits until the log is idle, so that one deployment does not affect the measurement of the next.
-    private void awaitQuiet() throws IOException, InterruptedException, SimulationFailed {
+    void awaitQuiet() throws IOException, InterruptedException, SimulationFailed {
         Deadline deadline = Deadline.in(GONE);
         long last = -1;
         for (long now = leader().api().log().bytes();
@@ -344,6 +292,15 @@ final class Cluster implements AutoCloseable {
         endManagers();
         if (keep) {
             return;
+        }
+        for (ManagerProcess each : mounted ? managers : List.<ManagerProcess>of()) {
+            try {
+                each.disk().unmount();
+            } catch (IOException | SimulationFailed e) {
+                System.err.println("simulator: " + e.getMessage());
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
         }
         try (var files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -45,7 +45,7 @@ record FailOver(double writeSeconds, double nodesSeconds) {
             if (!manager.leads()) {
                 return false;
             }
-            manager.create(RandomId.next(), 0);
+            manager.create(new SimulatedService(RandomId.next(), 0));
             return true;
         } catch (IOException | SimulationFailed _) {
             return false;

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /// The benchmark's requests to a manager. All are regular client requests.
 public final class ManagerApi {
@@ -58,15 +60,65 @@ public final class ManagerApi {
         return text(member(member(http.send("GET", "/v1.45/swarm", ""), "JoinTokens"), role));
     }
 
-    /// @return the service's id
-    String create(String name, int replicas) throws IOException, SimulationFailed {
+    /// Reads the list of services, as `docker service ls` does.
+    void services() throws IOException, SimulationFailed {
+        http.discard("/v1.45/services?status=true");
+    }
+
+    /// Sets a label of a manager's node.
+    void label(String node) throws IOException, SimulationFailed {
+        http.send(
+                "POST",
+                "/v1.45/nodes/" + node + "/update?version=" + version("nodes/" + node),
+                "{\"Role\":\"manager\",\"Availability\":\"drain\",\"Labels\":{\"probe\":\"%d\"}}"
+                        .formatted(System.nanoTime()));
+    }
+
+    private long version(String object) throws IOException, SimulationFailed {
+        return number(member(member(http.send("GET", "/v1.45/" + object, ""), "Version"), "Index"));
+    }
+
+    /// Makes the network of {@link SimulatedService}, and an ingress network that is as large.
+    void createNetworks() throws IOException, SimulationFailed {
         String body =
-                """
-                {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"hello:latest"}},
-                 "Mode":{"Replicated":{"Replicas":%d}}}\
-                """
-                        .formatted(name, replicas);
-        return text(member(http.send("POST", "/v1.45/services/create", body), "ID"));
+                "{\"Name\":\"%s\",\"Driver\":\"overlay\",\"Ingress\":%b,\"IPAM\":{\"Config\":[{\"Subnet\":\"%s\"}]}}";
+        http.send("DELETE", "/v1.45/networks/ingress", "");
+        http.send(
+                "POST", "/v1.45/networks/create", body.formatted("ingress", true, "10.64.0.0/12"));
+        http.send(
+                "POST",
+                "/v1.45/networks/create",
+                body.formatted(SimulatedService.NETWORK, false, "10.96.0.0/12"));
+    }
+
+    /// @return the service's id
+    String create(SimulatedService service) throws IOException, SimulationFailed {
+        return text(member(http.send("POST", "/v1.45/services/create", service.json()), "ID"));
+    }
+
+    void update(SimulatedService service) throws IOException, SimulationFailed {
+        String path = "services/" + service.name();
+        http.send("POST", "/v1.45/" + path + "/update?version=" + version(path), service.json());
+    }
+
+    /// The numbers of `/metrics`, by their names with labels.
+    Map<String, Double> metrics() throws IOException, SimulationFailed {
+        return http.text("/metrics")
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .collect(
+                        Collectors.toMap(
+                                line -> line.substring(0, line.lastIndexOf(' ')),
+                                line -> Double.valueOf(line.substring(line.lastIndexOf(' ') + 1)),
+                                (first, _) -> first));
+    }
+
+    /// How many tasks the cluster has in states that begin so.
+    long tasks(String state) throws IOException, SimulationFailed {
+        return metrics().entrySet().stream()
+                .filter(each -> each.getKey().startsWith("belt_cluster_tasks{state=\"" + state))
+                .mapToLong(each -> each.getValue().longValue())
+                .sum();
     }
 
     void remove(String service) throws IOException, SimulationFailed {

@@ -7,11 +7,19 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// One manager: `beltd` from the node bundle, as it runs on a node, with its own configuration on loopback.
 final class ManagerProcess implements AutoCloseable {
+    private static final int DISK_MB = 1024;
+    private static final Pattern PAUSE = Pattern.compile("\\[(\\S+)] .* Pause .* ([0-9.]+)ms");
     private static final Duration START = Duration.ofSeconds(60);
     private static final Duration STOP = Duration.ofSeconds(15);
 
@@ -44,7 +52,14 @@ final class ManagerProcess implements AutoCloseable {
             throws IOException, InterruptedException, SimulationFailed {
         Path folder = Files.createDirectories(parent.resolve(name));
         // as root they would all program the cluster's networks into this machine's kernel
-        String java = "-Duser.name=simulator " + options.managerJava();
+        String java =
+                "-Duser.name=simulator -Xlog:gc:file="
+                        + folder.resolve("collections")
+                        + ":time:filecount=0 "
+                        + options.managerJava();
+        if (options.mode() == Options.Mode.DRILL) {
+            SmallDisk.mount(folder.resolve("state"), DISK_MB);
+        }
         return start(name, "127.0.0.1", folder, "", options.beltd(), java);
     }
 
@@ -102,6 +117,33 @@ final class ManagerProcess implements AutoCloseable {
     /// `kill -9`.
     void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
+    }
+
+    /// `STOP` or `CONT`.
+    void signal(String name) throws IOException, InterruptedException, SimulationFailed {
+        Programs.run("kill", "-" + name, Long.toString(process.pid()));
+    }
+
+    /// That of a drill.
+    SmallDisk disk() {
+        return new SmallDisk(folder.resolve("state"));
+    }
+
+    String name() {
+        return name;
+    }
+
+    /// The longest time for which the collector has stopped the process.
+    double longestPauseMillis(Instant since) throws IOException {
+        var format = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSZ", Locale.ROOT);
+        try (Stream<String> lines = Files.lines(folder.resolve("collections"))) {
+            return lines.map(PAUSE::matcher)
+                    .filter(Matcher::matches)
+                    .filter(pause -> format.parse(pause.group(1), Instant::from).isAfter(since))
+                    .mapToDouble(pause -> Double.parseDouble(pause.group(2)))
+                    .max()
+                    .orElse(0);
+        }
     }
 
     void restart() throws IOException, InterruptedException, SimulationFailed {

@@ -12,9 +12,8 @@ import java.util.List;
 /// @param tasks of each deployment
 /// @param warmups deployments between the cold one and the measured ones
 /// @param rounds measured deployments; the median counts
-/// @param joining whether to measure only how nodes join
-/// @param failOver whether to measure only how the cluster recovers from a killed leader
-/// @param scaling whether to compare 2,000 with 20,000 tasks and 100 with 2,000 agents instead
+/// @param mode what is measured
+/// @param networks whether every task is on an overlay network, and behind a published port
 /// @param idle how long to measure the idle cluster; zero = not at all
 /// @param beltd the start script of a node bundle
 /// @param folder folder of the managers' state, on the disk to measure
@@ -26,14 +25,24 @@ public record Options(
         int tasks,
         int warmups,
         int rounds,
-        boolean joining,
-        boolean failOver,
-        boolean scaling,
+        Mode mode,
+        boolean networks,
         Duration idle,
         Path beltd,
         Path folder,
         boolean keep,
         String managerJava) {
+    /// Each but the first has an option of its name.
+    public enum Mode {
+        DEPLOY,
+        JOINING,
+        FAIL_OVER,
+        SCALING,
+        UPDATE,
+        DRILL,
+        SOAK
+    }
+
     static final String USAGE =
             """
             usage: dev/bench/simulator [options]
@@ -47,7 +56,11 @@ public record Options(
               --rounds N       deployments that are counted; the median is reported (3)
               --joining        measure only how the nodes join, with a line for every 500
               --fail-over      kill the leader of three managers in each round, and measure the recovery
-              --scaling        compare 2,000 with 20,000 tasks and 100 with 2,000 agents instead
+              --scaling        compare the cost of a task with that in a deployment of a tenth
+              --update         measure a rolling update too, a tenth of the tasks at a time
+              --networks       put every task on an overlay network and behind a published port
+              --drill          stop, kill and starve the leader of three during a deployment; a third of the nodes die and return
+              --soak           update and scale a service for --rounds minutes, and watch memory and log
               --idle SECONDS   how long to look at the idle cluster (10)
               --dir FOLDER     where the managers' state goes, on the disk to measure (/var/tmp)
               --beltd FILE     start script of a node bundle (the one that was built)
@@ -57,11 +70,6 @@ public record Options(
 
             Ends with 0 if the bounds hold, 1 if one is missed, 70 if it could not be measured.
             """;
-
-    /// The defaults.
-    public static Options of(Path beltd) {
-        return new Draft(beltd).options();
-    }
 
     /// @throws IllegalArgumentException if the words contain an unknown option
     static Options parse(List<String> words, Path beltd) {
@@ -83,9 +91,8 @@ public record Options(
         private int tasks = 10_000;
         private int warmups = 2;
         private int rounds = 3;
-        private boolean joining;
-        private boolean failOver;
-        private boolean scaling;
+        private Mode mode = Mode.DEPLOY;
+        private boolean networks;
         private Duration idle = Duration.ofSeconds(10);
         private Path beltd;
         private Path folder = Path.of("/var/tmp");
@@ -103,12 +110,13 @@ public record Options(
                 case "--tasks" -> tasks = number(word, left);
                 case "--warmups" -> warmups = number(word, left);
                 case "--rounds" -> rounds = Math.max(1, number(word, left));
-                case "--joining" -> joining = true;
-                case "--fail-over" -> {
-                    failOver = true;
-                    managers = 3;
-                }
-                case "--scaling" -> scaling = true;
+                case "--joining" -> mode = Mode.JOINING;
+                case "--fail-over" -> mode = Mode.FAIL_OVER;
+                case "--scaling" -> mode = Mode.SCALING;
+                case "--update" -> mode = Mode.UPDATE;
+                case "--drill" -> mode = Mode.DRILL;
+                case "--soak" -> mode = Mode.SOAK;
+                case "--networks" -> networks = true;
                 case "--idle" -> idle = Duration.ofSeconds(number(word, left));
                 case "--dir" -> folder = Path.of(value(word, left));
                 case "--beltd" -> beltd = Path.of(value(word, left));
@@ -120,14 +128,13 @@ public record Options(
 
         Options options() {
             return new Options(
-                    managers,
+                    mode == Mode.FAIL_OVER || mode == Mode.DRILL ? 3 : managers,
                     agents,
                     tasks,
                     warmups,
                     rounds,
-                    joining,
-                    failOver,
-                    scaling,
+                    mode,
+                    networks,
                     idle,
                     beltd,
                     folder,

@@ -5,7 +5,7 @@ import belt.agent.AgentListener;
 import belt.agent.AgentState;
 import belt.agent.StreamConnector;
 import belt.agent.task.LocalNode;
-import belt.core.Deadline;
+import belt.api.Message;
 import belt.core.Secret;
 import belt.model.EngineDescription;
 import belt.model.NodeDescription;
@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
@@ -34,6 +35,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /// Nodes in this process, each with its own key, certificate from joining, and stream. The agents are real; only the
 /// executor is not.
@@ -52,6 +54,13 @@ final class SimulatedNodes implements AutoCloseable {
     private final InstantExecutor executor = new InstantExecutor();
     private final List<Agent> agents = Collections.synchronizedList(new ArrayList<>());
     private final Map<NodeId, Agent> byNode = new ConcurrentHashMap<>();
+
+    /// Each makes the agent of a node anew, without its tasks.
+    private final Map<NodeId, Supplier<Agent>> boots = new ConcurrentHashMap<>();
+
+    private final List<NodeId> dead = new ArrayList<>();
+    private final AtomicLong endpoints = new AtomicLong();
+    private volatile List<String> features = List.of();
     private final AtomicLong sessions = new AtomicLong();
     private final Queue<CertificateRequest> requests = new ArrayDeque<>();
 
@@ -144,32 +153,71 @@ final class SimulatedNodes implements AutoCloseable {
         var node =
                 new LocalNode(new NodeId(joined.identity().nodeId()), hostname, address, PLATFORM);
         var welcome = new CountDownLatch(1);
-        var agent =
-                new Agent(
-                        () -> node,
-                        joined::description,
-                        executor,
-                        AgentState.forgetful(joined.managers()),
-                        new AgentListener() {
-                            @Override
-                            public void connected(belt.api.Message.Welcome message) {
-                                sessions.incrementAndGet();
-                                welcome.countDown();
-                            }
-                        },
-                        new Agent.Surroundings(
-                                new StreamConnector(client, joined::identity, clock),
-                                timer,
-                                clock,
-                                new SplittableRandom(hostname.hashCode())));
-        agents.add(agent);
-        byNode.put(node.id(), agent);
-        agent.start();
+        Supplier<Agent> boot =
+                () ->
+                        new Agent(
+                                () -> node,
+                                joined::description,
+                                executor,
+                                AgentState.forgetful(joined.managers()),
+                                new AgentListener() {
+                                    @Override
+                                    public void connected(Message.Welcome message) {
+                                        sessions.incrementAndGet();
+                                        welcome.countDown();
+                                    }
+
+                                    @Override
+                                    public void networks(Message.NetworkUpdate update) {
+                                        endpoints.addAndGet(update.endpoints().size());
+                                        Agent agent = byNode.get(node.id());
+                                        if (agent != null) {
+                                            agent.send(
+                                                    new Message.NetworksApplied(update.revision()));
+                                        }
+                                    }
+                                },
+                                new Agent.Surroundings(
+                                        new StreamConnector(client, joined::identity, clock),
+                                        timer,
+                                        clock,
+                                        new SplittableRandom(hostname.hashCode())));
+        boots.put(node.id(), boot);
+        boot(node.id());
         if (!welcome.await(SESSION.toMillis(), java.util.concurrent.TimeUnit.MILLISECONDS)) {
             throw new SimulationFailed(
                     hostname + " got no session within " + SESSION.toSeconds() + " s");
         }
         return node.id();
+    }
+
+    private void boot(NodeId node) {
+        Agent agent = Objects.requireNonNull(boots.get(node)).get();
+        agents.add(agent);
+        byNode.put(node, agent);
+        agent.start();
+    }
+
+    /// Nodes that join from now on get the cluster's networks. They count the endpoints, and program no kernel.
+    void withNetworks() {
+        features = List.of(NodeDescription.NETWORKS);
+    }
+
+    /// How many endpoints all nodes have received.
+    long endpoints() {
+        return endpoints.get();
+    }
+
+    /// So many nodes lose power.
+    void kill(int count) {
+        dead.addAll(byNode.keySet().stream().limit(count).toList());
+        dead.forEach(this::end);
+    }
+
+    /// They all boot at once.
+    void revive() {
+        dead.forEach(this::boot);
+        dead.clear();
     }
 
     /// Ends a node, as its machine would.
@@ -181,14 +229,15 @@ final class SimulatedNodes implements AutoCloseable {
         }
     }
 
-    private static NodeDescription description(String hostname) {
+    private NodeDescription description(String hostname) {
         return new NodeDescription(
                 hostname,
                 PLATFORM,
                 new Resources(64_000_000_000L, 256L << 30, 0, List.of()),
                 new EngineDescription("28.5.2", Map.of(), List.of()),
                 new NodeDescription.TlsInfo("", "", ""),
-                "simulated");
+                "simulated",
+                features);
     }
 
     /// How many sessions the nodes have opened since the beginning.
@@ -213,12 +262,9 @@ final class SimulatedNodes implements AutoCloseable {
         return executor.started();
     }
 
-    /// Waits until no node holds a task.
-    boolean awaitEmpty(Duration timeout) throws InterruptedException {
-        return Deadline.in(timeout)
-                .await(
-                        Duration.ofMillis(50),
-                        () -> agents.stream().allMatch(each -> each.taskCount() == 0));
+    /// How many tasks the nodes hold.
+    long tasks() {
+        return agents.stream().mapToLong(Agent::taskCount).sum();
     }
 
     @Override

@@ -8,8 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// The benchmark: real managers in processes of their own, nodes in this one.
 public final class Simulator {
@@ -17,19 +15,6 @@ public final class Simulator {
     private static final int MISSED = 1;
     private static final int USAGE = 2;
     private static final int NOT_MEASURED = 70;
-
-    /// The values that `--scaling` compares: the ends of the ranges in which the cost per task may differ by a fifth.
-    private static final int FEW_TASKS = 2_000;
-
-    private static final int MANY_TASKS = 20_000;
-    private static final int FEW_AGENTS = 100;
-    private static final int MANY_AGENTS = 2_000;
-
-    /// Deployments before the comparison: the JIT keeps optimising for more than a dozen, so the first ones look more
-    /// expensive than they are.
-    private static final int SCALING_WARMUPS = 16;
-
-    private static final int AFTER_JOINING = 3;
 
     /// The nodes that join while a new manager still compiles most of its code.
     private static final int COLD_NODES = 1_000;
@@ -41,13 +26,9 @@ public final class Simulator {
     private final PrintStream out;
     private final Bounds bounds = new Bounds();
 
-    /// The tasks of a deployment: as requested, or as many as the cluster takes.
-    private int fitting;
-
     private Simulator(Options options, PrintStream out) {
         this.options = options;
         this.out = out;
-        this.fitting = options.tasks();
     }
 
     public static void main(String[] args) throws InterruptedException {
@@ -95,16 +76,22 @@ public final class Simulator {
                     "there is no beltd at " + options.beltd() + "; build first: dev/build .");
         }
         var simulator = new Simulator(options, out);
-        if (options.joining()) {
+        if (options.mode() == Options.Mode.JOINING) {
             rehearse(options);
         }
         try (Cluster cluster = Cluster.start(options)) {
-            if (options.joining()) {
-                simulator.measureJoining(cluster);
-            } else if (options.failOver()) {
-                simulator.measureFailOver(cluster);
-            } else {
-                simulator.measure(cluster);
+            switch (options.mode()) {
+                case DEPLOY, SCALING, UPDATE -> simulator.measure(cluster);
+                case JOINING -> simulator.measureJoining(cluster);
+                case FAIL_OVER -> simulator.measureFailOver(cluster);
+                case DRILL -> {
+                    out.println(cluster.grow(options.agents()));
+                    new Drill(cluster, out).run(options.tasks(), simulator.bounds);
+                }
+                case SOAK -> {
+                    out.println(cluster.grow(options.agents()));
+                    Soak.run(cluster, options, out, simulator.bounds);
+                }
             }
         }
         simulator.bounds.lines().forEach(out::println);
@@ -122,53 +109,53 @@ public final class Simulator {
 
     private void measure(Cluster cluster)
             throws IOException, InterruptedException, SimulationFailed {
-        int first = options.scaling() ? FEW_AGENTS : options.agents();
-        out.printf("managers: %d, state in %s%n", options.managers(), cluster.folder());
-        out.println("cold: " + cluster.grow(first / 2));
-        out.println("then: " + cluster.grow(first));
-        idle(cluster, "after joining");
+        out.printf(
+                "managers: %d, tasks: %,d, state in %s%n",
+                options.managers(), options.tasks(), cluster.folder());
+        out.println(cluster.grow(options.agents()));
         out.println(SyncRate.of(cluster.folder()));
         out.println();
-        out.println(Deployment.HEADER);
-        deployCold(cluster);
-        warmUp(
-                cluster,
-                options.scaling()
-                        ? Math.max(options.warmups(), SCALING_WARMUPS)
-                        : options.warmups());
-        if (options.scaling()) {
-            scale(cluster);
-        } else {
-            bounds.deployment(rounds(cluster, fitting), options.managers());
+        out.println(Phase.HEADER);
+        var deployments = new Deployments(cluster, options);
+        deploy(deployments, "cold", options.tasks(), 1);
+        deploy(deployments, "warm-up", options.tasks(), options.warmups());
+        List<Deployment> rounds = deploy(deployments, "warm", options.tasks(), options.rounds());
+        bounds.deployment(
+                new Bounds.Size(options.managers(), options.agents(), options.tasks()), rounds);
+        if (options.mode() == Options.Mode.SCALING) {
+            bounds.scaling(
+                    deploy(deployments, "a tenth", options.tasks() / 10, options.rounds()), rounds);
         }
         out.println();
-        idle(cluster, "at the end");
+        if (options.networks()) {
+            out.printf("the nodes were sent %,d endpoints%n", cluster.nodes().endpoints());
+        }
+        if (!options.idle().isZero()) {
+            out.printf(
+                    Locale.ROOT,
+                    "idle: the leader takes %.1f%% of one core, and then has %d MiB resident%n",
+                    cluster.idleCpu(options.idle()),
+                    cluster.leader().usage().residentBytes() >> 20);
+        }
         out.println(cluster.steadiness());
-        bounds.calledDown(cluster.nodesCalledDown());
-        out.println(SyncRate.of(cluster.folder()));
+        bounds.none("nodes called down", cluster.nodesCalledDown());
     }
 
-    /// A deployment that is too large is repeated with the number that the refusal names, as an operator would.
-    private void deployCold(Cluster cluster)
+    private List<Deployment> deploy(Deployments deployments, String label, int tasks, int times)
             throws IOException, InterruptedException, SimulationFailed {
-        try {
-            show(cluster.deploy("cold", fitting));
-        } catch (SimulationFailed e) {
-            Matcher offer =
-                    Pattern.compile("can have (\\d+), not").matcher(String.valueOf(e.getMessage()));
-            if (!offer.find()) {
-                throw e;
-            }
-            out.println("| " + e.getMessage() + " |");
-            fitting = Integer.parseInt(offer.group(1));
-            show(cluster.deploy("cold", fitting));
+        var all = new ArrayList<Deployment>();
+        for (int i = 0; i < times; i++) {
+            all.add(deployments.deploy(tasks));
+            out.println(all.getLast().rows(label));
+            out.flush();
         }
+        return all;
     }
 
     private void measureFailOver(Cluster cluster)
             throws IOException, InterruptedException, SimulationFailed {
         out.println(cluster.grow(options.agents()));
-        cluster.run(fitting);
+        cluster.run(options.tasks());
         var rounds = new ArrayList<FailOver>();
         for (int i = 0; i < options.rounds(); i++) {
             rounds.add(cluster.failOver());
@@ -183,7 +170,7 @@ public final class Simulator {
         cluster.prepare(total);
         ManagerProcess leader = cluster.leader();
         var progress = new JoinProgress(leader, total);
-        var listing = ListingTimes.start(leader.api());
+        var listing = Probe.start("node ls", leader.api()::nodes);
         try (listing) {
             cluster.grow(total, progress::joined);
         }
@@ -194,63 +181,9 @@ public final class Simulator {
             out.println(warm.row());
         }
         out.println(progress.after(0).row());
-        out.println(listing);
+        out.println("node ls meanwhile, median / p99 / longest: " + listing.times());
         Cluster.Cost handshakes = cluster.connect(Math.min(CONNECTIONS, total));
         out.println("for comparison, " + handshakes);
-        bounds.joining(warm, handshakes.perSecond(), listing.p99Millis());
-    }
-
-    private void warmUp(Cluster cluster, int times)
-            throws IOException, InterruptedException, SimulationFailed {
-        for (int i = 0; i < times; i++) {
-            show(cluster.deploy("warm-up", fitting));
-        }
-    }
-
-    private void idle(Cluster cluster, String when)
-            throws IOException, InterruptedException, SimulationFailed {
-        if (!options.idle().isZero()) {
-            out.printf(
-                    Locale.ROOT,
-                    "idle %s: the leader takes %.1f%% of one core%n",
-                    when,
-                    cluster.idleCpu(options.idle()));
-        }
-    }
-
-    private void scale(Cluster cluster) throws IOException, InterruptedException, SimulationFailed {
-        Deployment fewAgents = rounds(cluster, fitting);
-        out.println("| " + cluster.grow(options.agents()) + " |");
-        warmUp(cluster, AFTER_JOINING);
-        Deployment manyTasks = rounds(cluster, MANY_TASKS);
-        Deployment fewTasks = rounds(cluster, FEW_TASKS);
-        bounds.deployment(rounds(cluster, fitting), options.managers());
-        out.println("| " + cluster.grow(MANY_AGENTS) + " |");
-        warmUp(cluster, AFTER_JOINING);
-        Deployment manyAgents = rounds(cluster, fitting);
-        bounds.spread(
-                FEW_TASKS + " and " + MANY_TASKS + " tasks",
-                fewTasks.cpuPerTask(),
-                manyTasks.cpuPerTask());
-        bounds.spread(
-                FEW_AGENTS + " and " + MANY_AGENTS + " agents",
-                fewAgents.cpuPerTask(),
-                manyAgents.cpuPerTask());
-    }
-
-    private Deployment rounds(Cluster cluster, int tasks)
-            throws IOException, InterruptedException, SimulationFailed {
-        var all = new ArrayList<Deployment>();
-        for (int i = 0; i < options.rounds(); i++) {
-            Deployment each = cluster.deploy("warm", tasks);
-            show(each);
-            all.add(each);
-        }
-        return Deployment.median(all);
-    }
-
-    private void show(Deployment deployment) {
-        out.println(deployment.row());
-        out.flush();
+        bounds.joining(warm, handshakes.perSecond(), listing.times().p99());
     }
 }

@@ -24,6 +24,12 @@ public record UnixHttp(Path socket) {
         return answer.length == 0 ? new Json.Null() : Json.parse(answer);
     }
 
+    String text(String target) throws IOException, SimulationFailed {
+        return new String(
+                answer("GET " + target, exchange("GET", target, "", Integer.MAX_VALUE)),
+                StandardCharsets.UTF_8);
+    }
+
     /// Reads the response to a GET to its end and keeps only its beginning: copying megabytes would take the processor
     /// from what is being measured.
     void discard(String target) throws IOException, SimulationFailed {

@@ -36,7 +36,9 @@ final class SimulatorIT {
                         "1",
                         "--idle",
                         "0");
-        assertThat(printed).contains("| cold | 20 | 200 |").contains("| warm | 20 | 200 |");
+        assertThat(printed)
+                .contains("| cold |", "| warm |", "its removal |")
+                .doesNotContain("Infinity");
         assertThat(printed).contains("log bytes per task and manager");
         assertThat(folder).isEmptyDirectory();
     }

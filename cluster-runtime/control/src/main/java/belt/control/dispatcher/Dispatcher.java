@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,9 +37,10 @@ import org.slf4j.LoggerFactory;
 public final class Dispatcher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
     private static final Duration TICK = Duration.ofMillis(500);
+    private static final Duration NEWS_INTERVAL = Duration.ofMillis(20);
 
     private sealed interface Event {
-        record Arrived(NodeLink link, Message message) implements Event {}
+        record Arrived(NodeLink link, Message message, long atNanos) implements Event {}
 
         record Closed(NodeLink link) implements Event {}
     }
@@ -57,6 +57,7 @@ public final class Dispatcher implements AutoCloseable {
     private final FileDispatcher files;
     private final CertificateFeed certificates;
     private final Map<NodeId, Session> sessions = new HashMap<>();
+    private final NewsQueue news = new NewsQueue(System.nanoTime());
     private final ConcurrentLinkedQueue<Event> inbox = new ConcurrentLinkedQueue<>();
     private final Set<NodeLink> welcomed = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean woken = new AtomicBoolean();
@@ -105,13 +106,14 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     /// Receives a node's message; called from any thread. Heartbeats are answered at once: a turn over a large change
-    /// takes so long that nodes would give their sessions up.
+    /// takes so long that nodes would give their sessions up. The next tick notes them.
     public void received(NodeLink link, Message message) {
+        inbox.add(new Event.Arrived(link, message, System.nanoTime()));
         if (message instanceof Message.Heartbeat && welcomed.contains(link)) {
             link.send(heartbeatReply);
+        } else {
+            wake();
         }
-        inbox.add(new Event.Arrived(link, message));
-        wake();
     }
 
     /// Handles the end of a node's stream; called from any thread.
@@ -134,7 +136,7 @@ public final class Dispatcher implements AutoCloseable {
     private void loop() {
         try {
             while (!closed) {
-                List<Change> changes = watch.next(TICK);
+                List<Change> changes = watch.next(news.isEmpty() ? TICK : NEWS_INTERVAL);
                 if (changes == null) {
                     return;
                 }
@@ -154,16 +156,16 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     private boolean turn(List<Change> changes) {
-        var touched = new LinkedHashSet<Session>();
         if (!changes.isEmpty()) {
-            route(changes, touched);
+            route(changes);
         }
         woken.set(false);
         boolean arrived = false;
         for (Event event = inbox.poll(); event != null; event = inbox.poll()) {
             arrived = true;
             switch (event) {
-                case Event.Arrived(var link, var message) -> handleSafely(link, message, touched);
+                case Event.Arrived(var link, var message, var at) ->
+                        handleSafely(link, message, at);
                 case Event.Closed(var link) -> closed(link);
             }
         }
@@ -171,13 +173,8 @@ public final class Dispatcher implements AutoCloseable {
         intake.flush();
         networks.publish(); // before the tasks that need them
         drain.published();
-        release(touched);
-        for (Session session : touched) {
-            Message.Assignments news = session.takeNews();
-            if (news != null) {
-                session.link.send(news);
-            }
-        }
+        release();
+        news.send(System.nanoTime());
         sessionCount = sessions.size();
         ingress.publish();
         certificates.publish(sessions, System.nanoTime());
@@ -193,34 +190,34 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     /// Sends nodes the stop of tasks that receive no new connections from other nodes any more.
-    private void release(Set<Session> touched) {
+    private void release() {
         List<TaskId> released = drain.release(System.nanoTime());
         if (!released.isEmpty()) {
             store.read(view -> {
                 for (TaskId id : released) {
-                    view.task(id).ifPresent(task -> assign(task, view, touched));
+                    view.task(id).ifPresent(task -> assign(task, view));
                 }
                 return true;
             });
         }
     }
 
-    private void assign(Task task, View view, Set<Session> touched) {
+    private void assign(Task task, View view) {
         Session session = task.nodeId() == null ? null : sessions.get(task.nodeId());
         if (session != null) {
             session.assign(task, view);
-            touched.add(session);
+            news.add(session);
         }
     }
 
-    private void route(List<Change> changes, Set<Session> touched) {
+    private void route(List<Change> changes) {
         boolean managersChanged = false;
         networks.observe(changes);
         certificates.observe(changes, System.nanoTime());
         store.read(view -> {
             for (Change change : changes) {
                 if (change instanceof Change.OfTask(var before, var after)) {
-                    routeTask(before, after, view, touched);
+                    routeTask(before, after, view);
                 }
             }
             return true;
@@ -231,7 +228,7 @@ public final class Dispatcher implements AutoCloseable {
                         managersChanged |= nodeChanged(before, after);
                 case Change.OfTask(var before, var after) -> ingress.taskChanged(before, after);
                 case Change.OfService _ -> ingress.serviceChanged();
-                case Change.OfEverything _ -> resyncAll(touched);
+                case Change.OfEverything _ -> resyncAll();
                 case Change.OfCluster(var before, var after) -> revokedChanged(before, after);
                 case Change.OfFile _,
                         Change.OfNetwork _,
@@ -254,8 +251,7 @@ public final class Dispatcher implements AutoCloseable {
         }
     }
 
-    private void routeTask(
-            @Nullable Task before, @Nullable Task after, View view, Set<Session> touched) {
+    private void routeTask(@Nullable Task before, @Nullable Task after, View view) {
         Task known = after == null ? before : after;
         if (known == null || known.nodeId() == null) {
             return;
@@ -275,7 +271,7 @@ public final class Dispatcher implements AutoCloseable {
             session.assign(after, view);
         }
         if (session.hasNews()) {
-            touched.add(session);
+            news.add(session);
         }
     }
 
@@ -311,18 +307,18 @@ public final class Dispatcher implements AutoCloseable {
                                         .equals(after.description().location())));
     }
 
-    private void resyncAll(Set<Session> touched) {
+    private void resyncAll() {
         networks.open();
         store.read(view -> {
             sessions.values().forEach(session -> session.resync(view));
             return true;
         });
-        touched.addAll(sessions.values());
+        sessions.values().forEach(news::add);
     }
 
-    private void handleSafely(NodeLink link, Message message, Set<Session> touched) {
+    private void handleSafely(NodeLink link, Message message, long atNanos) {
         try {
-            handle(link, message, touched);
+            handle(link, message, atNanos);
         } catch (RuntimeException e) { // one node's invalid message must not stop the others
             LOG.warn(
                     "closing session of node {}: unexpected message {}",
@@ -333,9 +329,9 @@ public final class Dispatcher implements AutoCloseable {
         }
     }
 
-    private void handle(NodeLink link, Message message, Set<Session> touched) {
+    private void handle(NodeLink link, Message message, long atNanos) {
         if (message instanceof Message.Hello hello) {
-            hello(link, hello, touched);
+            hello(link, hello);
             return;
         }
         Session session = sessions.get(link.nodeId());
@@ -343,8 +339,8 @@ public final class Dispatcher implements AutoCloseable {
             link.send(new Message.Refusal("no-session", "say Hello first"));
             return;
         }
-        session.lastSeenNanos = System.nanoTime();
-        liveness.seen(link.nodeId(), session.lastSeenNanos);
+        liveness.seen(
+                link.nodeId(), message instanceof Message.Heartbeat ? atNanos : System.nanoTime());
         switch (message) {
             case Message.Heartbeat _ -> {} // answered on arrival
             case Message.TaskUpdates(var updates) -> intake.take(link.nodeId(), updates);
@@ -361,7 +357,7 @@ public final class Dispatcher implements AutoCloseable {
         }
     }
 
-    private void hello(NodeLink link, Message.Hello hello, Set<Session> touched) {
+    private void hello(NodeLink link, Message.Hello hello) {
         NodeId id = link.nodeId();
         Node node = store.read(view -> view.node(id)).orElse(null);
         if (node == null) {
@@ -384,7 +380,7 @@ public final class Dispatcher implements AutoCloseable {
             link.close();
             return;
         }
-        var session = new Session(link, System.nanoTime());
+        var session = new Session(link);
         session.encrypts = hello.description().knowsEncryption();
         session.pendingUpdate.knowsSites = hello.description().knowsSites();
         Session old = sessions.put(id, session);
@@ -412,7 +408,7 @@ public final class Dispatcher implements AutoCloseable {
             session.resync(view);
             return true;
         });
-        touched.add(session);
+        news.add(session);
         if (hello.description().knowsNetworks()) {
             networks.greet(session, node);
         } else {
@@ -438,6 +434,7 @@ public final class Dispatcher implements AutoCloseable {
 
     private void disconnected(Session session) {
         welcomed.remove(session.link);
+        news.remove(session);
         networks.disconnected(session);
         drain.disconnected(session);
         ingress.disconnected(session);

@@ -175,6 +175,9 @@ final class NetworkFeed {
     // ---- tasks and containers ----
 
     private void taskChanged(@Nullable Task before, @Nullable Task after, View view) {
+        if (!isReached(before) && !isReached(after)) {
+            return;
+        }
         var gone = new LinkedHashSet<EndpointKey>();
         addKeys(before, gone);
         addKeys(after, gone);
@@ -200,6 +203,10 @@ final class NetworkFeed {
             task.attachments()
                     .forEach(each -> keys.add(new EndpointKey(each.network(), task.id().value())));
         }
+    }
+
+    private static boolean isReached(@Nullable Task task) {
+        return task != null && (!task.attachments().isEmpty() || hasOpenPorts(task));
     }
 
     private static boolean hasOpenPorts(@Nullable Task task) {

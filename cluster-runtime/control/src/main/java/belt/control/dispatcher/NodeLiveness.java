@@ -228,9 +228,7 @@ final class NodeLiveness {
                         view.nodes().stream()
                                 .filter(node -> node.status().state() != NodeState.DOWN)
                                 .filter(node -> node.membership() == Membership.ACCEPTED)
-                                .filter(node ->
-                                        silence(node.id(), nowNanos)
-                                                > allowed(node, grace, nowNanos))
+                                .filter(node -> isSilent(node, grace, nowNanos))
                                 .filter(node -> !proposedDown.contains(node.id()))
                                 .filter(node -> !(arriving && awaited.contains(node.id())))
                                 .toList());
@@ -248,6 +246,11 @@ final class NodeLiveness {
         }
         orphan(nowNanos);
         return silent.stream().map(Node::id).toList();
+    }
+
+    private boolean isSilent(Node node, long grace, long nowNanos) {
+        long silence = silence(node.id(), nowNanos);
+        return silence > restarts.nanos(node, longestPeriod.toNanos(), nowNanos) && silence > allowed(node, grace, nowNanos);
     }
 
     private long silence(NodeId id, long nowNanos) {

@@ -24,11 +24,10 @@ final class Session {
     final NodeLink link;
     private final Map<TaskId, TaskState> sent = new HashMap<>();
     private final Map<SpecKey, ServiceSpec> sentSpecs = new HashMap<>();
-    private final Map<TaskId, Message.AssignedTask> tasks = new LinkedHashMap<>();
+    private Map<TaskId, Message.AssignedTask> tasks = new LinkedHashMap<>();
     private final List<Message.SpecDelivery> specs = new ArrayList<>();
     private final List<TaskId> removed = new ArrayList<>();
     private boolean full;
-    long lastSeenNanos;
 
     /// The node's number, if it supports the cluster's networks.
     long nodeNumber;
@@ -43,9 +42,8 @@ final class Session {
 
     long appliedRevision;
 
-    Session(NodeLink link, long nowNanos) {
+    Session(NodeLink link) {
         this.link = link;
-        this.lastSeenNanos = nowNanos;
     }
 
     /// Whether the session uses exactly this stream: a node that has reconnected has another one.
@@ -125,7 +123,7 @@ final class Session {
         var news = new Message.Assignments(full, specs, List.copyOf(tasks.values()), removed);
         full = false;
         specs.clear();
-        tasks.clear();
+        tasks = new LinkedHashMap<>();
         removed.clear();
         return news;
     }

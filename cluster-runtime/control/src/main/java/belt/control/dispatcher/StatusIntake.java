@@ -9,6 +9,7 @@ import belt.store.Action;
 import belt.store.Proposer;
 import belt.store.SoftChange;
 import belt.store.Store;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,7 @@ final class StatusIntake {
         if (reports.isEmpty()) {
             return;
         }
+        Instant now = clock.instant();
         var hard = new ArrayList<Action.TaskReport>();
         var soft = new ArrayList<SoftChange>();
         store.read(view -> {
@@ -48,7 +50,7 @@ final class StatusIntake {
                 Task task = view.task(report.update().id()).orElse(null);
                 // a node may only report its own tasks (swarm-semantics §1.2)
                 if (task != null && report.from().equals(task.nodeId())) {
-                    sort(task, report.update().status(), hard, soft);
+                    sort(task, report.update().status(), now, hard, soft);
                 }
             }
             return true;
@@ -64,7 +66,11 @@ final class StatusIntake {
     }
 
     private void sort(
-            Task task, TaskStatus status, List<Action.TaskReport> hard, List<SoftChange> soft) {
+            Task task,
+            TaskStatus status,
+            Instant now,
+            List<Action.TaskReport> hard,
+            List<SoftChange> soft) {
         if (status.state().before(TaskState.RUNNING)) {
             soft.add(new SoftChange.TaskProgress(task.id(), status));
         } else if (status.state().after(task.state()) && status.state() != TaskState.REMOVE) {
@@ -79,7 +85,7 @@ final class StatusIntake {
                     new Action.TaskReport(
                             task.number(),
                             status.state(),
-                            status.at().isAfter(clock.instant()) ? clock.instant() : status.at(),
+                            status.at().isAfter(now) ? now : status.at(),
                             message,
                             status.error(),
                             sameContainer ? null : status.container(),

@@ -84,8 +84,11 @@ public final class LoopDriver implements AutoCloseable {
         if (openAt != null || rest == null) {
             return;
         }
-        var changes = new ArrayList<>(first);
-        changes.addAll(rest);
+        List<Change> changes = first;
+        if (!rest.isEmpty()) {
+            changes = new ArrayList<>(first);
+            changes.addAll(rest);
+        }
         if (changes.stream().anyMatch(Change.OfEverything.class::isInstance)) {
             open();
             return;

@@ -11,8 +11,8 @@ import belt.store.View;
 ///
 /// @param tasks the greatest number
 public record TaskCapacity(long tasks) {
-    /// A running task takes 1.2 kB of heap; while many are deployed at once, each takes twice as much.
-    private static final long TASK_BYTES = 2_500;
+    /// A running task takes 0.7 kB of the leader's heap, and half as much again while its service is updated or removed.
+    private static final long TASK_BYTES = 1_250;
 
     /// @param heapBytes the largest heap of a manager's process; a quarter of it is left for everything else
     public static TaskCapacity of(long heapBytes) {

@@ -174,8 +174,8 @@ public final class Orchestrator implements ControlLoop {
     private static void stored(State state, ServiceSlots slots, Task after) {
         Task known = slots.put(after);
         Slot slot = slots.slotOf(after);
-        if (known != null && known.number() == 0 && after.number() != 0 && slots.placed()) {
-            touchWhole(state, slots);
+        if (slots.isPortionDue()) {
+            state.touched.add(slots);
         }
         if (known == null || known.specVersion() != after.specVersion()) {
             // not created by this loop: by a former leader, abandoned here, or placed before its
@@ -282,6 +282,8 @@ public final class Orchestrator implements ControlLoop {
                 }
                 if (whole) {
                     state.replicated.reconcile(slots, mode);
+                } else if (slots.isPortionDue()) {
+                    state.replicated.fill(slots, slots.missing());
                 }
             }
             case ServiceMode.Global _ -> {

@@ -13,10 +13,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +44,8 @@ final class ReplicatedReconciler {
             keeper.keep(slots, slot, false);
         }
         updater.consider(slots, standing(slots));
-        fill(slots, standing, wanted.replicas() - standing.size());
+        slots.nextNumber(1);
+        fill(slots, wanted.replicas() - standing.size());
     }
 
     /// Reconciles some slots whose tasks changed.
@@ -70,21 +69,22 @@ final class ReplicatedReconciler {
         return false;
     }
 
-    private void fill(ServiceSlots slots, List<Slot> standing, long allMissing) {
+    /// Fills a portion of the missing slots, without a look at those that earlier portions have filled.
+    void fill(ServiceSlots slots, long allMissing) {
         long missing = slots.portion(allMissing);
         if (missing <= 0) {
             return;
         }
         LOG.debug("service {}: adding {} slots", slots.service().spec().name(), missing);
-        Set<Long> taken = new HashSet<>();
-        standing.forEach(slot -> taken.add(slot.key().number()));
-        long left = missing;
-        for (long number = 1; left > 0; number++) {
-            if (!taken.contains(number)) {
-                decisions.create(slots, new SlotKey(number, null), TaskState.RUNNING);
+        long number = slots.nextNumber();
+        for (long left = missing; left > 0; number++) {
+            var key = new SlotKey(number, null);
+            if (slots.slot(key).filter(this::stands).isEmpty()) {
+                decisions.create(slots, key, TaskState.RUNNING);
                 left--;
             }
         }
+        slots.nextNumber(number);
     }
 
     private void remove(ServiceSlots slots, List<Slot> victims) {

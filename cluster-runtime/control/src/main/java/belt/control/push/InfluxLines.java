@@ -2,12 +2,10 @@ package belt.control.push;
 
 import belt.model.Node;
 import belt.model.NodeDescription;
-import belt.model.Task;
 import belt.model.TaskState;
 import belt.store.View;
 import java.time.Instant;
 import java.util.Locale;
-import java.util.TreeMap;
 
 /// The cluster's metrics in InfluxDB's line protocol. Series, tags and fields are those of Swarm2k's Telegraf, so that
 /// its dashboards work.
@@ -22,17 +20,19 @@ final class InfluxLines {
     static String of(View view, Instant now) {
         var lines = new InfluxLines(now);
         view.nodes().forEach(lines::node);
-        var states = new TreeMap<TaskState, Integer>();
-        for (Task task : view.tasks()) {
-            states.merge(task.state(), 1, Integer::sum);
-        }
+
         lines.add(
                 "swarm",
                 "n_nodes=%di,n_services=%di,n_tasks=%di"
                         .formatted(
                                 view.nodes().size(), view.services().size(), view.tasks().size()));
-        states.forEach((state, count) ->
-                lines.add("swarm_task_status,status=" + word(state), "count=" + count + "i"));
+        for (TaskState state : TaskState.values()) {
+            if (view.count(state) > 0) {
+                lines.add(
+                        "swarm_task_status,status=" + word(state),
+                        "count=" + view.count(state) + "i");
+            }
+        }
         return lines.text.toString();
     }
 

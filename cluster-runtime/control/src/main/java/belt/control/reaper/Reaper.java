@@ -34,6 +34,9 @@ public final class Reaper implements ControlLoop {
     /// Histories are trimmed this long after the first task ended, or at once when many slots wait.
     private static final Duration PAUSE = Duration.ofMillis(250);
 
+    /// Trimming reads all tasks of a service, so the more there are, the rarer it is.
+    private static final Duration PAUSE_PER_TASK = Duration.ofNanos(10_000);
+
     private static final int MANY_SLOTS = 1_000;
     private static final int NUMBERS_PER_CHANGE = 1_000;
 
@@ -47,6 +50,10 @@ public final class Reaper implements ControlLoop {
     private @Nullable Store store;
     private Map<ServiceId, Set<SlotKey>> dirty = new HashMap<>();
     private int dirtySlots;
+
+    /// In the cluster, at the last trim.
+    private int tasks;
+
     private Set<Long> deletable = new LinkedHashSet<>();
     private Set<Long> underWay = new HashSet<>();
     private @Nullable Instant trimAt;
@@ -97,7 +104,7 @@ public final class Reaper implements ControlLoop {
             dirtySlots++;
         }
         if (trimAt == null) {
-            trimAt = clock.instant().plus(PAUSE);
+            trimAt = clock.instant().plus(PAUSE).plus(PAUSE_PER_TASK.multipliedBy(tasks));
         }
     }
 
@@ -108,7 +115,8 @@ public final class Reaper implements ControlLoop {
 
     @Override
     public void decide() {
-        if (trimAt != null && (!clock.instant().isBefore(trimAt) || dirtySlots > MANY_SLOTS)) {
+        if (trimAt != null
+                && (!clock.instant().isBefore(trimAt) || dirtySlots > MANY_SLOTS + tasks / 4)) {
             trimAt = null;
             trim();
         }
@@ -140,10 +148,11 @@ public final class Reaper implements ControlLoop {
         Map<ServiceId, Set<SlotKey>> all = dirty;
         dirty = new HashMap<>();
         dirtySlots = 0;
-        store.read(view -> {
-            all.forEach((service, slots) -> trim(view, service, slots));
-            return deletable.size();
-        });
+        tasks =
+                store.read(view -> {
+                    all.forEach((service, slots) -> trim(view, service, slots));
+                    return view.tasks().size();
+                });
     }
 
     private void trim(View view, ServiceId id, Set<SlotKey> slots) {

@@ -98,7 +98,9 @@ public final class RestartSupervisor {
         Instant now = decisions.now();
         Instant giveUp = now.plus(TIMEOUT);
         slot.start(new DelayedStart(task.id(), at, giveUp));
-        timers.add(at, slots.service().id(), slot.key());
+        if (at.isAfter(now)) {
+            timers.add(at, slots.service().id(), slot.key());
+        }
         timers.add(giveUp, slots.service().id(), slot.key());
         release(slots, slot);
     }

@@ -66,6 +66,9 @@ final class Need {
     /// The number of this spec's tasks: waiting, being placed, or stored.
     int users;
 
+    /// How many of its placements are on their way into the log.
+    int underWay;
+
     /// @param encrypted whether one of its networks is encrypted
     Need(Key key, ServiceSpec spec, boolean encrypted, Eligibility.Sets sets, NodeCounts counts) {
         this.key = key;

@@ -55,6 +55,7 @@ final class NodeUsage {
     void place(Task task, Need need, int index) {
         Node node = table.node(index);
         underWay.put(task.id(), new Placement(need, node.id()));
+        need.underWay++;
         charge(need, index, 1, 1);
     }
 
@@ -66,6 +67,7 @@ final class NodeUsage {
         if (failed == null) {
             return Optional.empty();
         }
+        failed.need().underWay--;
         int index = table.indexOf(failed.node());
         if (index >= 0) {
             charge(failed.need(), index, -1, -1);
@@ -80,6 +82,7 @@ final class NodeUsage {
         if (after != null && was == Charge.NOTHING && is != Charge.NOTHING) {
             Placement placed = underWay.remove(after.id());
             if (placed != null) {
+                placed.need().underWay--;
                 was = Charge.ACTIVE; // charged when it was decided, on the same node
             }
         }

@@ -46,6 +46,7 @@ public final class PlacementReport {
             List<ClaimedPlace> places =
                     view.tasksOf(service.id()).stream()
                             .filter(task -> task.number() == 0)
+                            .limit(service.spec().hasClaims() ? Long.MAX_VALUE : 1)
                             .map(task -> ClaimedPlace.of(view, service.spec().claims(task.slot())))
                             .toList();
             table.forEach(index -> verdicts.add(withClaims(verdict(table, index, need), places)));

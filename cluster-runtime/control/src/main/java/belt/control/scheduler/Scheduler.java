@@ -41,6 +41,9 @@ public final class Scheduler implements ControlLoop {
 
     private static final Duration BEFORE_RETRY = Duration.ofMillis(100);
 
+    /// Of one spec. All other changes wait behind them in the log.
+    private static final int MAX_UNDER_WAY = 3_000;
+
     private final Outbox outbox;
     private final InstantSource clock;
     private final LongAdder placements;
@@ -234,12 +237,14 @@ public final class Scheduler implements ControlLoop {
             } else if (group.need.claiming != null) {
                 placeWithVolumes(state, group, group.need.claiming, now, reasons);
                 continue;
-            } else if (group.ready) {
+            } else if (group.ready && group.need.underWay <= MAX_UNDER_WAY / 2) {
                 group.ready = false;
                 placeMoved(state, group);
                 place(state, group, now);
             }
-            if (!group.unassigned.isEmpty() && group.explainAt != null) {
+            if (full == null && group.ready) {
+                group.explainAt = null; // the rest waits for the log, not for a node
+            } else if (!group.unassigned.isEmpty() && group.explainAt != null) {
                 explain(state, group, now, reasons);
             }
         }
@@ -309,7 +314,8 @@ public final class Scheduler implements ControlLoop {
             return;
         }
         var spread = new Spread(state.table, group.need, now);
-        for (Task task : List.copyOf(group.unassigned.values())) {
+        int room = Math.max(0, MAX_UNDER_WAY - group.need.underWay);
+        for (Task task : group.unassigned.values().stream().limit(room).toList()) {
             int node = spread.next();
             if (node < 0) {
                 // a new task that cannot be placed gets its reason at once
@@ -319,6 +325,7 @@ public final class Scheduler implements ControlLoop {
             assign(state, task, group.need, node);
             spread.placed();
         }
+        group.ready = !group.unassigned.isEmpty();
     }
 
     /// Each task has its own volumes, so each is placed and explained by itself.

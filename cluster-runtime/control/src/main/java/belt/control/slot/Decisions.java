@@ -56,7 +56,7 @@ public final class Decisions {
 
     /// The desired state of the task, pending decisions included.
     public TaskState desired(Task task) {
-        TaskState decided = desiring.get(task.number());
+        TaskState decided = desiring.isEmpty() ? null : desiring.get(task.number());
         return decided != null && decided.after(task.desired()) ? decided : task.desired();
     }
 

@@ -21,8 +21,13 @@ public final class ServiceSlots {
     private Set<Slot> touched = new LinkedHashSet<>();
     private Service service;
     private boolean touchedWhole = true;
-    private boolean incomplete;
-    private int placed;
+    private int waiting;
+
+    /// Slots that the last portion left empty.
+    private long missing;
+
+    /// No slot below this number is empty; valid while slots are missing.
+    private long nextNumber = 1;
 
     public ServiceSlots(Service service) {
         this.service = service;
@@ -62,7 +67,13 @@ public final class ServiceSlots {
     ///
     /// @return the previous version of the task; null if it is new
     public @Nullable Task put(Task task) {
-        return slotOf(task).put(task);
+        Task before = slotOf(task).put(task);
+        waiting += waits(task) - waits(before);
+        return before;
+    }
+
+    private static int waits(@Nullable Task task) {
+        return task != null && task.number() == 0 ? 1 : 0;
     }
 
     /// Removes a task, and its slot with the last one.
@@ -70,6 +81,7 @@ public final class ServiceSlots {
         SlotKey key = SlotKey.of(task, global());
         Slot slot = slots.get(key);
         if (slot != null) {
+            waiting -= waits(slot.find(task.id()).orElse(null));
             slot.remove(task.id());
             if (slot.tasks().isEmpty()) {
                 slots.remove(key);
@@ -78,29 +90,29 @@ public final class ServiceSlots {
         }
     }
 
-    /// How many of the missing slots to fill now. The others follow when enough tasks have a node ({@link #placed}).
-    public long portion(long missing) {
-        if (missing <= 0) {
-            return 0;
-        }
-        long waiting =
-                slots.values().stream()
-                        .flatMap(slot -> slot.tasks().stream())
-                        .filter(task -> task.number() == 0)
-                        .count();
-        long portion = Math.min(missing, Math.max(0, MAX_WAITING - waiting));
-        incomplete = portion < missing;
+    /// How many of the missing slots to fill now. The others follow when enough tasks have a node ({@link #isPortionDue}).
+    public long portion(long allMissing) {
+        long portion = Math.clamp(allMissing, 0, Math.max(0, MAX_WAITING - waiting));
+        missing = Math.max(0, allMissing) - portion;
         return portion;
     }
 
-    /// A waiting task got its node.
-    ///
-    /// @return whether it is time for the next portion
-    public boolean placed() {
-        placed++;
-        boolean next = incomplete && placed >= MAX_WAITING / 2;
-        placed = next ? 0 : placed;
-        return next;
+    public boolean isPortionDue() {
+        return missing > 0 && waiting <= MAX_WAITING / 2;
+    }
+
+    /// The slots that the last portion left empty.
+    public long missing() {
+        return missing;
+    }
+
+    /// Where the search for empty slots continues.
+    public long nextNumber() {
+        return nextNumber;
+    }
+
+    public void nextNumber(long number) {
+        nextNumber = number;
     }
 
     /// Marks one slot for reconciliation.

@@ -53,6 +53,9 @@ final class UpdateRun {
 
     @Nullable Instant finishAt;
 
+    /// When all workers are looked at next, if they are many.
+    @Nullable Instant lookAtAll;
+
     UpdateRun(Service service, boolean rollingBack, boolean moving, Collection<SlotKey> stale) {
         this.moving = moving;
         this.specVersion = service.specVersion();

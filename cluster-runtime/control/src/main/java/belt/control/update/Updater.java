@@ -17,6 +17,7 @@ import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.UpdateStatus;
 import belt.model.UpdateStatus.State;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -32,6 +33,9 @@ import org.slf4j.LoggerFactory;
 /// Rolls out a changed spec over a service's slots (swarm-semantics §2.5). Part of the orchestrator's loop.
 public final class Updater {
     private static final Logger LOG = LoggerFactory.getLogger(Updater.class);
+
+    private static final int FEW_WORKERS = 200;
+    private static final Duration ALL_WORKERS_INTERVAL = Duration.ofMillis(250);
 
     private final OrchestratorState orchestratorState;
     private final Decisions decisions;
@@ -111,7 +115,7 @@ public final class Updater {
             lookForFailures(slots, run, slot);
             stopStragglers(slots, run, slot);
         }
-        for (SlotKey key : List.copyOf(run.workers.keySet())) {
+        for (SlotKey key : dueWorkers(slots, run, touched)) {
             step(slots, run, key);
         }
         while (run.roomForWorker()) {
@@ -121,6 +125,21 @@ public final class Updater {
                     .ifPresent(slot -> begin(slots, run, slot));
         }
         finish(slots, run);
+    }
+
+    /// Of thousands of workers, those whose slots have changed, and all of them a few times a second: their delays end, and their slots may vanish.
+    private List<SlotKey> dueWorkers(ServiceSlots slots, UpdateRun run, Collection<Slot> touched) {
+        Instant now = decisions.now();
+        if (run.workers.size() <= FEW_WORKERS
+                || (run.lookAtAll != null && !now.isBefore(run.lookAtAll))) {
+            run.lookAtAll = null;
+            return List.copyOf(run.workers.keySet());
+        }
+        if (run.lookAtAll == null) {
+            run.lookAtAll = now.plus(ALL_WORKERS_INTERVAL);
+            timers.add(run.lookAtAll, slots.service().id(), null);
+        }
+        return touched.stream().map(Slot::key).toList();
     }
 
     /// Whether the slot still exists: a global service's node may have been drained, paused, or lost a label.
@@ -151,7 +170,9 @@ public final class Updater {
                 stopOthers(slots, slot.get(), task);
             }
             worker.restUntil = decisions.now().plus(run.config.delay());
-            timers.add(worker.restUntil, slots.service().id(), null);
+            if (run.config.delay().isPositive()) {
+                timers.add(worker.restUntil, slots.service().id(), null);
+            }
         }
         if (!decisions.now().isBefore(worker.restUntil)) {
             run.workers.remove(key);

@@ -53,7 +53,7 @@ class CertificateFeedTest {
 
     private Node connect(String name) {
         Node node = cluster.join(Specs.withCa(Specs.node(name), former, former));
-        sessions.put(node.id(), new Session(new Link(node.id(), sent), now));
+        sessions.put(node.id(), new Session(new Link(node.id(), sent)));
         return node;
     }
 
@@ -108,7 +108,7 @@ class CertificateFeedTest {
         change(stored().withRotation(rotation));
         assertThat(publish()).isEmpty();
 
-        sessions.put(node.id(), new Session(new Link(node.id(), sent), now));
+        sessions.put(node.id(), new Session(new Link(node.id(), sent)));
 
         assertThat(publish()).containsExactly(new Message.RenewCertificate());
     }
@@ -129,7 +129,7 @@ class CertificateFeedTest {
     @Test
     void anOlderBeltdIsLeftAlone() {
         Node node = cluster.join(Specs.node("old"));
-        sessions.put(node.id(), new Session(new Link(node.id(), sent), now));
+        sessions.put(node.id(), new Session(new Link(node.id(), sent)));
         feed.open(now);
         change(stored().withRotation(rotation));
         assertThat(publish()).isEmpty();

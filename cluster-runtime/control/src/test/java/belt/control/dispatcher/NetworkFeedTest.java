@@ -225,7 +225,7 @@ class NetworkFeedTest {
     private Session connect(Node node) {
         var link = new Told(node.id());
         told.put(node.id(), link);
-        var session = new Session(link, 0);
+        var session = new Session(link);
         feed.greet(session, node);
         return session;
     }
@@ -281,7 +281,7 @@ class NetworkFeedTest {
         var fresh = new NetworkFeed(cluster.store);
         fresh.open();
         var link = new Told(id);
-        fresh.greet(new Session(link, 0), cluster.node(id));
+        fresh.greet(new Session(link), cluster.node(id));
         fresh.publish();
         return link.table.all();
     }

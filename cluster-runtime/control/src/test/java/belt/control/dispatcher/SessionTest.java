@@ -45,7 +45,7 @@ class SessionTest {
         Node node = cluster.join(Specs.node("node1"));
         cluster.lead();
         cluster.settle();
-        session = new Session(new Link(node.id()), 0);
+        session = new Session(new Link(node.id()));
     }
 
     /// The specs that are sent to the node with one more task.

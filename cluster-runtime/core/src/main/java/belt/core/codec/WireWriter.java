@@ -1,5 +1,7 @@
 package belt.core.codec;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -25,6 +27,12 @@ public final class WireWriter {
     /// A copy of the written bytes.
     public byte[] toArray() {
         return Arrays.copyOf(buffer, size);
+    }
+
+    /// Writes the bytes to a stream, and begins anew.
+    public void moveTo(OutputStream target) throws IOException {
+        target.write(buffer, 0, size);
+        size = 0;
     }
 
     public void writeByte(int value) {

@@ -7,6 +7,7 @@ import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeState;
 import belt.model.Task;
+import belt.model.TaskState;
 import belt.store.Store;
 import belt.store.View;
 import java.time.Duration;
@@ -76,13 +77,21 @@ public final class ClusterTrend implements Runnable {
                                         || each.description().engine().isDead())
                         .map(Node::id)
                         .collect(Collectors.toSet());
-        int running = 0;
+        int running =
+                view.count(TaskState.RUNNING)
+                        - down.stream()
+                                .mapToInt(node -> view.countOn(node, TaskState.RUNNING))
+                                .sum();
         int failed = 0;
-        for (Task task : view.tasks()) {
-            switch (task.state()) {
-                case RUNNING -> running += down.contains(task.nodeId()) ? 0 : 1;
-                case FAILED, REJECTED -> failed += task.status().at().isAfter(before) ? 1 : 0;
-                default -> {}
+        for (Node node : view.nodes()) {
+            if (view.countOn(node.id(), TaskState.FAILED)
+                            + view.countOn(node.id(), TaskState.REJECTED)
+                    > 0) {
+                for (Task task : view.tasksOn(node.id())) {
+                    boolean hasFailed =
+                            task.state() == TaskState.FAILED || task.state() == TaskState.REJECTED;
+                    failed += hasFailed && task.status().at().isAfter(before) ? 1 : 0;
+                }
             }
         }
         return new Sample(now, view.nodes().size(), down.size(), running, failed);

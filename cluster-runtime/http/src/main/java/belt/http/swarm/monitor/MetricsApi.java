@@ -14,7 +14,6 @@ import belt.http.swarm.service.TaskCounts;
 import belt.model.Node;
 import belt.model.Service;
 import belt.model.ServiceMode;
-import belt.model.Task;
 import belt.model.TaskState;
 import belt.store.View;
 import java.util.LinkedHashMap;
@@ -124,18 +123,19 @@ public final class MetricsApi {
             String[] words = key.split(" ");
             text.value(count, "role", words[0], "state", words[1], "availability", words[2]);
         });
-        var tasks = new TreeMap<TaskState, Integer>();
-        int waiting = 0;
-        for (Task task : view.tasks()) {
-            tasks.merge(task.state(), 1, Integer::sum);
-            if (task.nodeId() == null && !task.desired().after(TaskState.COMPLETE)) {
-                waiting++;
-            }
-        }
+        long waiting =
+                view.services().stream()
+                        .filter(service -> !service.spec().mode().isPerNode())
+                        .mapToLong(service -> view.countOf(service.id(), TaskState.PENDING))
+                        .sum();
         text.gauge("belt_scheduler_waiting_tasks", "Tasks without a node; on the leader only.")
                 .value(waiting);
         text.gauge("belt_cluster_tasks", "Tasks by their state; on the leader only.");
-        tasks.forEach((state, count) -> text.value(count, "state", Words.of(state)));
+        for (TaskState state : TaskState.values()) {
+            if (view.count(state) > 0) {
+                text.value(view.count(state), "state", Words.of(state));
+            }
+        }
         services(text, view);
     }
 

@@ -84,11 +84,7 @@ public final class OverviewApi {
     private static Rows rows(View view, ClusterControl control) {
         var nodes = new ArrayList<NodeRow>();
         for (Node node : view.nodes()) {
-            long running =
-                    view.tasksOn(node.id()).stream()
-                            .filter(each -> each.state() == TaskState.RUNNING)
-                            .count();
-            nodes.add(new NodeRow(node, running));
+            nodes.add(new NodeRow(node, view.countOn(node.id(), TaskState.RUNNING)));
         }
         var services = new ArrayList<ServiceRow>();
         for (Service service : view.services()) {

@@ -1,6 +1,7 @@
 package belt.http.swarm.service;
 
 import belt.http.dto.ServiceJson;
+import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.Service;
 import belt.model.ServiceMode;
@@ -14,6 +15,13 @@ public final class TaskCounts {
     private TaskCounts() {}
 
     public static ServiceJson.Counts of(View view, Service service) {
+        if (service.spec().mode() instanceof ServiceMode.Replicated(long replicas)
+                && replicas > view.nodes().size()) {
+            return new ServiceJson.Counts(
+                    view.countOf(service.id(), TaskState.RUNNING) - unheard(view, service),
+                    replicas,
+                    0);
+        }
         long running = 0;
         long wanted = 0;
         long completed = 0;
@@ -39,6 +47,24 @@ public final class TaskCounts {
             case ServiceMode.GlobalJob() ->
                     new ServiceJson.Counts(running, wanted - completed, completed);
         };
+    }
+
+    /// For services with more tasks than there are nodes.
+    private static long unheard(View view, Service service) {
+        long count = 0;
+        for (Node node : view.nodes()) {
+            if (node.isSilent(service.spec().task().runtime())
+                    && view.countOn(node.id(), TaskState.RUNNING) > 0) {
+                for (Task task : view.tasksOn(node.id())) {
+                    count +=
+                            task.state() == TaskState.RUNNING
+                                            && task.serviceId().equals(service.id())
+                                    ? 1
+                                    : 0;
+                }
+            }
+        }
+        return count;
     }
 
     private static boolean isHeard(View view, Service service, Task task) {

@@ -1,15 +1,15 @@
-package belt.faults;
+package belt.simulator;
 
-import belt.simulator.SimulationFailed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /// Runs programs of this host to their end.
-final class Programs {
+public final class Programs {
     private Programs() {}
 
-    static void run(String... words) throws IOException, InterruptedException, SimulationFailed {
+    public static void run(String... words)
+            throws IOException, InterruptedException, SimulationFailed {
         Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
         process.getOutputStream().close();
         String said =
