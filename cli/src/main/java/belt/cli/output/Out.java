@@ -266,17 +266,26 @@ public final class Out implements Reporter {
 
     /// Prints a list in the chosen format. An empty list is not an error.
     public <T> void list(View<T> view, List<T> unsorted) {
+        list(view, unsorted, 0);
+    }
+
+    boolean isJson() {
+        return !style.quiet() && style.format().equals("json");
+    }
+
+    /// @param skipped 1 to leave out a header
+    <T> void list(View<T> view, List<T> unsorted, int skipped) {
         List<T> items = view.sort(unsorted);
         if (style.quiet()) {
             items.forEach(item -> line(view.name(item)));
             return;
         }
         switch (style.format()) {
-            case "table" -> table(view, items, false);
-            case "wide" -> table(view, items, true);
+            case "table" -> table(view, items, false, skipped);
+            case "wide" -> table(view, items, true, skipped);
             case "json" -> line(Json.pretty(items.stream().map(view::data).toList()));
             case "yaml" -> io.out().print(Yaml.text(items.stream().map(view::data).toList()));
-            case "csv" -> Csv.lines(view, items).forEach(this::line);
+            case "csv" -> Csv.lines(view, items).stream().skip(skipped).forEach(this::line);
             case "name" -> items.forEach(item -> line(view.name(item)));
             default -> eachByExpression(items.stream().map(view::data).toList());
         }
@@ -294,16 +303,22 @@ public final class Out implements Reporter {
 
     /// Prints a list by a docker-style format: `json`, `table {{.Name}}\t…`, `{{.Name}}`.
     public <T> void docker(View<T> view, List<T> unsorted, String format) {
+        docker(view, unsorted, format, 0);
+    }
+
+    <T> void docker(View<T> view, List<T> unsorted, String format, int skipped) {
         List<T> items = view.sort(unsorted);
         if (format.equals("json")) {
             items.forEach(item -> line(Json.compact(view.fields(item))));
         } else if (format.equals("table")) {
-            table(view, items, false);
+            table(view, items, false, skipped);
         } else if (format.startsWith("table ")) {
             DockerFormat.table(
                             format.substring(6),
                             items.stream().map(view::fields).toList(),
                             view.headings())
+                    .stream()
+                    .skip(skipped)
                     .forEach(this::line);
         } else {
             var template = DockerFormat.parse(format);
@@ -344,10 +359,10 @@ public final class Out implements Reporter {
         }
     }
 
-    private <T> void table(View<T> view, List<T> items, boolean wide) {
+    private <T> void table(View<T> view, List<T> items, boolean wide, int skipped) {
         List<Column<T>> columns = view.columns(wide);
         if (!io.terminals().out() && !style.alwaysAligned()) {
-            Table.tabbed(columns, items).forEach(this::line);
+            Table.tabbed(columns, items).stream().skip(skipped).forEach(this::line);
             return;
         }
         int width = wide ? 0 : io.columns().getAsInt();

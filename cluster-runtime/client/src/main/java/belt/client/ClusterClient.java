@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ public final class ClusterClient implements AutoCloseable {
 
     private static final byte[] NOTHING = new byte[0];
     private static final int MAX_ATTEMPTS = 30;
+    private static final int SAMPLE = 200;
     private static final Secret NO_LOGIN = Secret.of("");
 
     private final Wire wire;
@@ -839,6 +841,28 @@ public final class ClusterClient implements AutoCloseable {
         return list("/tasks" + filters(filters)).stream().map(TaskSummary::of).toList();
     }
 
+    /// Those of some slots. An older manager returns all.
+    public List<TaskSummary> tasks(
+            Map<String, List<String>> filters, long firstSlot, long lastSlot) {
+        return list("/tasks" + filters(filters) + "&slots=" + firstSlot + "-" + lastSlot).stream()
+                .map(TaskSummary::of)
+                .toList();
+    }
+
+    /// A service's tasks; of a large replicated one the newest in each state.
+    public TaskSummary.Sample tasks(ServiceSummary service, Map<String, List<String>> filters) {
+        var own = new HashMap<>(filters);
+        own.put("service", List.of(service.id()));
+        Wire.Reply reply =
+                wire.ask(
+                        "GET",
+                        "/tasks" + filters(own) + (service.isLarge() ? "&sample=" + SAMPLE : ""),
+                        NOTHING);
+        return TaskSummary.Sample.of(
+                list(reply.body()).stream().map(TaskSummary::of).toList(),
+                reply.header("belt-omitted-tasks"));
+    }
+
     /// @param name id, or id prefix
     public TaskSummary requireTask(String name) {
         return TaskSummary.of(object(get("/tasks/" + word(name))));
@@ -938,8 +962,12 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     private List<JsonObject> list(String path) {
+        return list(get(path));
+    }
+
+    private List<JsonObject> list(byte[] text) {
         try {
-            return JsonObject.parseList(get(path));
+            return JsonObject.parseList(text);
         } catch (IOException e) {
             throw notUnderstood(e);
         }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A JSON object of the API with all its members, known or not, in their order: a spec that is read, changed and sent
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Values are as {@link JsonReader} returns them: strings, numbers, booleans, null, lists, and maps.
 public final class JsonObject {
+    private static final int LONG_BYTES = 256 << 10;
+
     private final Map<String, @Nullable Object> members;
 
     private JsonObject(Map<String, @Nullable Object> members) {
@@ -36,6 +39,9 @@ public final class JsonObject {
 
     /// @throws IOException if the text is not a JSON list of objects; `null` is an empty one
     public static List<JsonObject> parseList(byte[] text) throws IOException {
+        if (text.length > LONG_BYTES && text[0] == '[') {
+            return parseLong(text);
+        }
         Object value = parseAny(text);
         if (value == null) {
             return List.of();
@@ -44,6 +50,34 @@ public final class JsonObject {
             return objects(list);
         }
         throw wrong("a list");
+    }
+
+    /// Thousands of nodes or tasks are mostly alike: each takes over what it has in common with the one before.
+    private static List<JsonObject> parseLong(byte[] text) throws IOException {
+        var objects = new ArrayList<JsonObject>();
+        try {
+            var reader = JsonReader.of(text);
+            reader.beginArray();
+            Object last = null;
+            while (reader.hasNext()) {
+                last = shared(reader.value(), last);
+                if (last instanceof Map<?, ?> map) {
+                    objects.add(of(map));
+                }
+            }
+        } catch (JsonReader.Malformed e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        return objects;
+    }
+
+    @SuppressWarnings("unchecked") // as the reader makes them
+    private static @Nullable Object shared(@Nullable Object value, @Nullable Object model) {
+        if (value instanceof Map<?, ?> map && model instanceof Map<?, ?> other) {
+            ((Map<String, @Nullable Object>) map)
+                    .replaceAll((name, each) -> shared(each, other.get(name)));
+        }
+        return Objects.equals(value, model) ? model : value;
     }
 
     /// Text after the value is ignored, as docker does with its own files.

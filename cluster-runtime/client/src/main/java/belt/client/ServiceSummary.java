@@ -141,4 +141,9 @@ public record ServiceSummary(
     public String updateMessage() {
         return document.text("UpdateStatus", "Message");
     }
+
+    /// Whether its tasks are too many to be read at once.
+    public boolean isLarge() {
+        return mode().equals("replicated") && Math.max(desired(), running()) > 5_000;
+    }
 }

@@ -2,6 +2,10 @@ package belt.client;
 
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 
 /// A task.
 ///
@@ -29,6 +33,24 @@ public record TaskSummary(
     /// @param message the agent's message
     /// @param error empty if there is none
     public record State(String word, Instant since, String message, String error) {}
+
+    /// Tasks of a service that may have too many to read them all.
+    ///
+    /// @param omitted how many more there are, by observed and desired state: `running/running`
+    public record Sample(List<TaskSummary> tasks, Map<String, Long> omitted) {
+        public long omittedRunning() {
+            return omitted.getOrDefault("running/running", 0L);
+        }
+
+        static Sample of(List<TaskSummary> tasks, String header) {
+            var omitted = new LinkedHashMap<String, Long>();
+            Pattern.compile("([a-z/]+)=(\\d{1,18})")
+                    .matcher(header)
+                    .results()
+                    .forEach(each -> omitted.put(each.group(1), Long.valueOf(each.group(2))));
+            return new Sample(tasks, omitted);
+        }
+    }
 
     static TaskSummary of(JsonObject task) {
         return new TaskSummary(

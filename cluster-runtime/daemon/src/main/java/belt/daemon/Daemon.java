@@ -111,6 +111,7 @@ public final class Daemon implements AutoCloseable {
                         (addresses, identity) -> new LocalRuntime(addresses, identity, true),
                         why -> fail(why, ended),
                         UnaryOperator.identity());
+        Thread.ofPlatform().name("spare-memory").daemon().start(new SpareMemory());
         Runtime.getRuntime()
                 .addShutdownHook(
                         Thread.ofPlatform()

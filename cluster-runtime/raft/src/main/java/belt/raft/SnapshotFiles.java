@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// Snapshots on the disk: the whole file, then its checksum; a snapshot without a checksum does not
 /// count.
 final class SnapshotFiles {
+    private static final int CHUNK_BYTES = 256 << 10;
+
     private SnapshotFiles() {}
 
     static void write(
@@ -25,11 +27,14 @@ final class SnapshotFiles {
             @Nullable LogCipher cipher)
             throws IOException {
         Path target = storage.getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
-        if (cipher == null) {
-            AtomicFile.of(target).write(store::save);
-        } else {
-            AtomicFile.of(target).write(content(store, cipher));
-        }
+        byte[] content = content(store, cipher);
+        // a channel copies all that it is given at once into memory of its own, and keeps that
+        AtomicFile.of(target)
+                .write(out -> {
+                    for (int from = 0; from < content.length; from += CHUNK_BYTES) {
+                        out.write(content, from, Math.min(CHUNK_BYTES, content.length - from));
+                    }
+                });
         MD5Hash md5 = MD5FileUtil.computeAndSaveMd5ForFile(target.toFile());
         AtomicFile.syncFolder(target.resolveSibling("."));
         storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(target, md5), at));

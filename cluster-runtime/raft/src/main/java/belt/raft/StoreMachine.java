@@ -58,13 +58,13 @@ final class StoreMachine extends BaseStateMachine {
         /// @param refused whether the others refused it a vote because it is no member any more
         void serverStopped(boolean refused);
 
-        /// Reports by how many bytes the entries since the last snapshot exceed what its tasks would take.
+        /// Reports by how many bytes the entries since the last snapshot exceed the allowance for its tasks.
         void grown(long bytes);
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreMachine.class);
 
-    private static final long SNAPSHOT_BYTES_PER_TASK = 100;
+    private static final long LOG_BYTES_PER_TASK = 400;
 
     private final Store store;
     private final Events events;
@@ -177,10 +177,9 @@ final class StoreMachine extends BaseStateMachine {
         int stored = bytes + 8; // length and checksum
         appliedBytes.addAndGet(stored);
         bytesSinceSnapshot += stored;
-        // a snapshot costs as much as the state is large: the log may grow by about as much
+        // a snapshot costs as much as the state is large: the log may grow to a few times its size
         events.grown(
-                bytesSinceSnapshot
-                        - SNAPSHOT_BYTES_PER_TASK * store.read(view -> view.tasks().size()));
+                bytesSinceSnapshot - LOG_BYTES_PER_TASK * store.read(view -> view.tasks().size()));
     }
 
     @Override

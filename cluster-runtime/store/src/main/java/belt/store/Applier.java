@@ -18,8 +18,10 @@ import belt.model.TaskStatus;
 import belt.model.UpdateStatus;
 import belt.model.VolumeClaim;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +30,11 @@ import org.jspecify.annotations.Nullable;
 final class Applier {
     private static final String NODE_DELETED = "Task belonged to a node that has been deleted";
 
+    /// So many tasks of a removed service are stopped between two pauses.
+    static final int TASKS_AT_ONCE = 2_000;
+
     private final Tables tables;
+    private final Consumer<List<Change>> pause;
     private final Tickets tickets;
     private final StoredFiles files;
     private final StoredNetworks networks;
@@ -38,7 +44,9 @@ final class Applier {
     private Meta lastMeta = Meta.NEW;
     private TaskStatus lastStatus = TaskStatus.of(TaskState.NEW, Instant.EPOCH);
 
-    Applier(Tables tables) {
+    /// @param pause publishes the changes so far, and lets readers and soft changes in
+    Applier(Tables tables, Consumer<List<Change>> pause) {
+        this.pause = pause;
         this.tables = tables;
         this.tickets = new Tickets(tables);
         this.files = new StoredFiles(tables);
@@ -311,19 +319,33 @@ final class Applier {
         changes.add(new Change.OfService(before, after));
     }
 
+    /// Nobody who looks during a pause may take the stopping tasks for gaps in their service: it is gone before the first one.
     private void removeService(ServiceId id, Instant at, List<Change> changes) {
-        tables.service(id)
-                .ifPresent(service -> {
-                    for (Task task : List.copyOf(tables.tasksOf(id))) {
-                        if (task.number() == 0) {
-                            removeTask(task, changes);
-                        } else {
-                            desire(task, TaskState.REMOVE, at, changes);
-                        }
-                    }
-                    tables.remove(service);
-                    changes.add(new Change.OfService(service, null));
-                });
+        Service service = tables.service(id).orElse(null);
+        if (service == null) {
+            return;
+        }
+        List<Task> tasks = new ArrayList<>(tables.tasksOf(id));
+        int first = Math.min(TASKS_AT_ONCE, tasks.size());
+        stop(tasks.subList(0, first), at, changes);
+        tables.remove(service);
+        changes.add(new Change.OfService(service, null));
+        for (int from = first; from < tasks.size(); from += TASKS_AT_ONCE) {
+            pause.accept(changes);
+            stop(tasks.subList(from, Math.min(tasks.size(), from + TASKS_AT_ONCE)), at, changes);
+        }
+    }
+
+    /// @param listed perhaps before a soft change
+    private void stop(List<Task> listed, Instant at, List<Change> changes) {
+        for (Task each : listed) {
+            if (each.number() == 0) {
+                tables.task(each.id()).ifPresent(task -> removeTask(task, changes));
+            } else {
+                tables.taskByNumber(each.number())
+                        .ifPresent(task -> desire(task, TaskState.REMOVE, at, changes));
+            }
+        }
     }
 
     private void assign(Action.AssignTasks assign, Instant at, List<Change> changes) {

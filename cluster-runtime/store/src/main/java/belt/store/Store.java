@@ -1,5 +1,6 @@
 package belt.store;
 
+import belt.core.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -8,6 +9,8 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -21,8 +24,12 @@ import java.util.function.Function;
 public final class Store {
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
     private Tables tables = new Tables();
-    private Applier applier = new Applier(tables);
+    private Applier applier = new Applier(tables, this::letOthersIn);
     private SoftState softState = new SoftState(tables);
+
+    /// Held for a whole entry, and taken before the other lock.
+    private final ReentrantLock applying = new ReentrantLock();
+
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
 
     /// Reads the tables. The view must not escape the function; the objects in it may.
@@ -59,6 +66,7 @@ public final class Store {
     ///
     /// @return one result per transaction
     public List<TxResult> apply(Entry entry) {
+        applying.lock();
         lock.writeLock().lock();
         try {
             var results = new ArrayList<TxResult>(entry.transactions().size());
@@ -70,6 +78,21 @@ public final class Store {
             return results;
         } finally {
             lock.writeLock().unlock();
+            applying.unlock();
+        }
+    }
+
+    /// In the middle of a very long transaction.
+    private void letOthersIn(List<Change> changes) {
+        publish(new ArrayList<>(changes));
+        changes.clear();
+        lock.writeLock().unlock();
+        try {
+            if (lock.hasQueuedThreads()) {
+                LockSupport.parkNanos(1_000_000);
+            }
+        } finally {
+            lock.writeLock().lock();
         }
     }
 
@@ -100,7 +123,14 @@ public final class Store {
     ///
     /// @throws IOException if writing to the stream fails
     public void save(OutputStream out) throws IOException {
-        read(_ -> SnapshotCodec.capture(tables)).writeTo(out);
+        AtomicFile.Content content;
+        applying.lock();
+        try {
+            content = read(_ -> SnapshotCodec.capture(tables));
+        } finally {
+            applying.unlock();
+        }
+        content.writeTo(out);
     }
 
     /// Replaces everything by what {@link #save} wrote.
@@ -112,7 +142,7 @@ public final class Store {
         lock.writeLock().lock();
         try {
             tables = loaded;
-            applier = new Applier(loaded);
+            applier = new Applier(loaded, this::letOthersIn);
             softState = new SoftState(loaded);
             publish(List.of(new Change.OfEverything()));
         } finally {

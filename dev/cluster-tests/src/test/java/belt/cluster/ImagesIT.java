@@ -107,8 +107,8 @@ class ImagesIT extends SharedCluster {
         aWorkerBuildsIfItIsLabelled();
         imagesArePushed();
         aPublicImageIsPulledOnce();
-        aFullDiskLosesOnlyUnusedImages();
         aPushedImageIsABase();
+        aFullDiskLosesOnlyUnusedImages();
     }
 
     private void anUnchangedSourceBuildsAndRestartsNothing() {
@@ -236,7 +236,6 @@ class ImagesIT extends SharedCluster {
         assertThat(log("node1")).contains("it is unused, and the disk is");
 
         assertThat(sh.fails(1, "belt image push --archive tool.tar.gz tool:4")).contains("is full");
-        sh.ok("belt docker service rollback -q shop_web");
-        assertEveryTaskHas("two");
+        sh.ok("belt docker service rollback -q shop_web"); assertEveryTaskHas("1");
     }
 }

@@ -6,8 +6,8 @@ import java.time.Instant;
 
 /// Deploys services, updates and removes them, and measures each of these steps.
 final class Deployments {
-    private static final Duration OFTEN = Duration.ofMillis(10);
-    private static final Duration SELDOM = Duration.ofMillis(100);
+    private static final Duration OFTEN = Duration.ofMillis(25);
+    private static final Duration SELDOM = Duration.ofMillis(250);
 
     private final Cluster cluster;
     private final Options options;

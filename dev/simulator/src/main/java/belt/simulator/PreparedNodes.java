@@ -1,6 +1,7 @@
 package belt.simulator;
 
 import belt.core.Secret;
+import belt.daemon.NativeCrypto;
 import belt.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ public final class PreparedNodes {
     /// @param beltd start script of a node bundle
     /// @param port of all APIs
     public PreparedNodes(Path folder, Path beltd, int port) {
+        NativeCrypto.register();
         this.folder = folder;
         this.beltd = beltd;
         this.port = port;

@@ -4,6 +4,7 @@ import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.api.ApiChanges;
@@ -46,6 +47,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -60,6 +62,8 @@ final class GroupChanges {
 
     /// At once: a request names them all.
     private static final int MAX_DRAINED = 50;
+
+    private static final int MAX_REQUESTS = 8;
 
     private final ClusterContext context;
     private final Progress progress;
@@ -111,7 +115,38 @@ final class GroupChanges {
     private void change(List<NodeSummary> nodes, UnaryOperator<JsonObject> change)
             throws InterruptedException {
         ApiChanges manager = apis.changes(apis.manager().client());
-        nodes.forEach(node -> manager.changeNode(node.id(), change));
+        each(nodes, node -> manager.changeNode(node.id(), change));
+    }
+
+    private interface NodeWork {
+        void on(NodeSummary node) throws InterruptedException;
+    }
+
+    /// Requests that arrive together share an entry of the log.
+    private static void each(List<NodeSummary> nodes, NodeWork work) throws InterruptedException {
+        List<Fanout.Job<Boolean>> jobs =
+                nodes.stream()
+                        .map(node ->
+                                new Fanout.Job<>(
+                                        node.hostname(),
+                                        () -> {
+                                            work.on(node);
+                                            return true;
+                                        }))
+                        .toList();
+        var failed = new AtomicBoolean();
+        for (Outcome<Boolean> outcome :
+                new Fanout(MAX_REQUESTS)
+                        .run(
+                                jobs,
+                                () -> !failed.get(),
+                                each ->
+                                        failed.compareAndSet(
+                                                false, each instanceof Outcome.Failed))) {
+            if (outcome instanceof Outcome.Failed<Boolean>(_, var problem)) {
+                throw problem;
+            }
+        }
     }
 
     private void label(Group group, List<String> names) throws InterruptedException {
@@ -287,9 +322,7 @@ final class GroupChanges {
         removed.stream()
                 .filter(Outcome.Failed.class::isInstance)
                 .forEach(each -> going.remove(each.node()));
-        for (NodeSummary node : nodes(going)) {
-            new NodeChanges(context, apis).remove(node);
-        }
+        each(nodes(going), new NodeChanges(context, apis)::remove);
         OutcomeSummary.require(removed, "were not removed");
     }
 

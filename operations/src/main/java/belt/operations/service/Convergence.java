@@ -177,7 +177,8 @@ public final class Convergence {
         boolean isOver(ClusterClient client, Progress progress) {
             ServiceSummary now = client.requireService(service);
             name = now.name();
-            List<TaskSummary> tasks = tasks(client, now);
+            TaskSummary.Sample sample = sample(client, now);
+            List<TaskSummary> tasks = sample.tasks();
             Optional<String> next = JobRun.findNext(now);
             if (next.isPresent()) {
                 if (begun.equals(Instant.MIN)) {
@@ -189,7 +190,7 @@ public final class Convergence {
                 checkUpdate(client, now);
                 return isDone(client, now, JobRun.of(now, tasks), progress);
             }
-            last = count(client, now, tasks);
+            last = count(client, now, sample);
             // an update that had paused before is no failure once all tasks run as the spec says
             pausedBefore &= now.updateState().equals("paused");
             if (!pausedBefore || !last.complete()) {
@@ -274,8 +275,11 @@ public final class Convergence {
 
     /// Those of its present spec.
     static List<TaskSummary> tasks(ClusterClient client, ServiceSummary service) {
-        return client.tasks(
-                Map.of("service", List.of(service.id()), "_up-to-date", List.of("true")));
+        return sample(client, service).tasks();
+    }
+
+    private static TaskSummary.Sample sample(ClusterClient client, ServiceSummary service) {
+        return client.tasks(service, Map.of("_up-to-date", List.of("true")));
     }
 
     private static Duration monitor(ServiceSummary service) {
@@ -312,14 +316,14 @@ public final class Convergence {
     }
 
     private static Count count(
-            ClusterClient client, ServiceSummary service, List<TaskSummary> tasks) {
+            ClusterClient client, ServiceSummary service, TaskSummary.Sample sample) {
         Set<String> usable =
                 client.nodes().stream()
                         .filter(node -> !node.state().equals("down"))
                         .map(NodeSummary::id)
                         .collect(Collectors.toSet());
         var bySlot = new HashMap<String, TaskSummary>();
-        for (TaskSummary task : tasks) {
+        for (TaskSummary task : sample.tasks()) {
             String slot = task.slot() > 0 ? Long.toString(task.slot()) : task.nodeId();
             bySlot.merge(slot, task, Convergence::present);
         }
@@ -345,14 +349,19 @@ public final class Convergence {
                 Set.of("none", "on-failure")
                         .contains(service.spec().text(ServiceField.RESTART.path("Condition")));
         long ended =
-                bySlot.values().stream()
-                        .filter(task ->
-                                mayEnd
-                                        && task.state().word().equals("complete")
-                                        && !task.desired().equals("remove"))
-                        .count();
+                (mayEnd ? sample.omitted().getOrDefault("complete/shutdown", 0L) : 0)
+                        + bySlot.values().stream()
+                                .filter(task ->
+                                        mayEnd
+                                                && task.state().word().equals("complete")
+                                                && !task.desired().equals("remove"))
+                                .count();
         return new Count(
-                running.size(), ended, wanted(client, service, bySlot, ended), error, since);
+                running.size() + sample.omittedRunning(),
+                ended,
+                wanted(client, service, bySlot, ended),
+                error,
+                since);
     }
 
     /// The task of a slot that is meant to run; the newer one if both or neither are.

@@ -38,7 +38,7 @@ public final class Stalled {
 
     /// The error of its latest failed task, and its node: `No such image: web:2 (1 attempt on node3)`.
     public static Optional<String> lastFailure(ClusterClient client, ServiceSummary service) {
-        return client.tasks(Map.of("service", List.of(service.id()))).stream()
+        return client.tasks(service, Map.of()).tasks().stream()
                 .filter(task -> !task.running() && !task.state().error().isEmpty())
                 .max(Comparator.comparing(TaskSummary::createdAt))
                 .map(task -> task.state().error() + " (" + attempts(client, List.of(task)) + ")");

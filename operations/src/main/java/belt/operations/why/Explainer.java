@@ -88,7 +88,7 @@ public final class Explainer {
     /// @param name a service's
     public Details serviceDetails(String name) {
         ServiceSummary service = findService(name).orElseThrow(() -> unknown(name));
-        return details(service(service), tasks("service", service.id()));
+        return details(service(service), client.tasks(service, Map.of()));
     }
 
     /// @param id a node's
@@ -98,10 +98,11 @@ public final class Explainer {
                         .filter(each -> each.id().equals(id))
                         .findFirst()
                         .orElseThrow(() -> unknown(id));
-        return details(node(node), tasks("node", id));
+        return details(node(node), new TaskSummary.Sample(tasksOn(id), Map.of()));
     }
 
-    private Details details(Explanation explanation, List<TaskSummary> tasks) {
+    private Details details(Explanation explanation, TaskSummary.Sample sample) {
+        List<TaskSummary> tasks = sample.tasks();
         List<Details.Task> shown =
                 tasks.stream()
                         .sorted(
@@ -123,7 +124,12 @@ public final class Explainer {
                                         Reasons.hasFailed(task),
                                         task.state().since()))
                         .toList();
-        return new Details(explanation, shown, tasks.size() - shown.size());
+        return new Details(
+                explanation,
+                shown,
+                tasks.size()
+                        - shown.size()
+                        + sample.omitted().values().stream().mapToInt(Math::toIntExact).sum());
     }
 
     private Optional<ServiceSummary> findService(String nameOrId) {
@@ -150,8 +156,8 @@ public final class Explainer {
         }
         String id = Objects.requireNonNullElse(parts.group(3), "");
         return findService(parts.group(1)).stream()
-                .flatMap(service -> tasks("service", service.id()).stream())
-                .filter(task -> slot(task).equals(parts.group(2)) && task.id().startsWith(id))
+                .flatMap(service -> inSlot(service, parts.group(2)).stream())
+                .filter(task -> task.id().startsWith(id))
                 .max(Comparator.comparing(TaskSummary::createdAt));
     }
 
@@ -185,13 +191,15 @@ public final class Explainer {
     }
 
     private Explanation service(ServiceSummary service) {
-        List<TaskSummary> tasks = tasks("service", service.id());
+        TaskSummary.Sample sample = client.tasks(service, Map.of());
+        List<TaskSummary> tasks = sample.tasks();
         long complete =
                 tasks.stream().filter(task -> task.state().word().equals("complete")).count();
         long running =
-                tasks.stream()
-                        .filter(task -> task.running() && task.desired().equals("running"))
-                        .count();
+                sample.omittedRunning()
+                        + tasks.stream()
+                                .filter(task -> task.running() && task.desired().equals("running"))
+                                .count();
         String state =
                 service.isJob()
                         ? service.running()
@@ -204,7 +212,7 @@ public final class Explainer {
                                 + Words.count(Math.toIntExact(service.desired()), "task")
                                 + (service.desired() == 1 ? " runs" : " run");
         return withScaling(
-                withRoutes(ofTasks("service", service.name(), state, service, tasks), service),
+                withRoutes(ofTasks("service", service.name(), state, service, sample), service),
                 service);
     }
 
@@ -260,10 +268,7 @@ public final class Explainer {
 
     private Explanation task(TaskSummary task) {
         ServiceSummary service = client.requireService(task.serviceId());
-        List<TaskSummary> ofSlot =
-                tasks("service", service.id()).stream()
-                        .filter(each -> slot(each).equals(slot(task)))
-                        .toList();
+        var ofSlot = new TaskSummary.Sample(inSlot(service, slot(task)), Map.of());
         String error = Reasons.hasFailed(task) ? Reasons.error(task) : "";
         return ofTasks("task", name(task), task.state().word() + on(task) + error, service, ofSlot);
     }
@@ -273,7 +278,8 @@ public final class Explainer {
             String name,
             String state,
             ServiceSummary service,
-            List<TaskSummary> tasks) {
+            TaskSummary.Sample sample) {
+        List<TaskSummary> tasks = sample.tasks();
         boolean nowhere =
                 service.mode().startsWith("global")
                         && !service.awaitsFirstRun()
@@ -289,6 +295,7 @@ public final class Explainer {
                         ? tasks
                         : tasks.stream().filter(task -> !Reasons.hasFailed(task)).toList();
         var reasons = new ArrayList<>(Reasons.ofTasks(telling, task -> name(task) + on(task)));
+        reasons.addAll(Reasons.ofOmitted(sample.omitted()));
         List<TaskSummary> ended =
                 service.isJob() || !verdicts.isEmpty() || service.missing() == 0
                         ? List.of()
@@ -358,7 +365,7 @@ public final class Explainer {
                     List.of(),
                     "belt node accept " + name);
         }
-        List<TaskSummary> tasks = tasks("node", node.id());
+        List<TaskSummary> tasks = tasksOn(node.id());
         var reasons = new ArrayList<String>();
         String next = "belt node ps " + name;
         if (!node.availability().equals("active")) {
@@ -414,8 +421,16 @@ public final class Explainer {
                 .toList();
     }
 
-    private List<TaskSummary> tasks(String filter, String id) {
-        return client.tasks(Map.of(filter, List.of(id)));
+    private List<TaskSummary> tasksOn(String node) {
+        return client.tasks(Map.of("node", List.of(node)));
+    }
+
+    /// @param slot a number, or a node's id
+    private List<TaskSummary> inSlot(ServiceSummary service, String slot) {
+        long number = slot.matches("\\d{1,18}") ? Long.parseLong(slot) : 0;
+        return client.tasks(Map.of("service", List.of(service.id())), number, number).stream()
+                .filter(task -> slot(task).equals(slot))
+                .toList();
     }
 
     private static String slot(TaskSummary task) {

@@ -76,6 +76,21 @@ final class Reasons {
         return lines;
     }
 
+    /// The tasks of a large service that were not read, and that failed or are to run.
+    static List<String> ofOmitted(Map<String, Long> omitted) {
+        var counts = new LinkedHashMap<String, Long>();
+        omitted.forEach((states, count) -> {
+            String state = states.substring(0, states.indexOf('/'));
+            if (FAILED.contains(state)
+                    || !state.equals("running") && states.matches(".*/(ready|running)")) {
+                counts.merge(state, count, Long::sum);
+            }
+        });
+        return counts.entrySet().stream()
+                .map(each -> each.getValue() + " older ones " + each.getKey() + " too")
+                .toList();
+    }
+
     static Optional<TaskSummary> findLastFailed(List<TaskSummary> tasks) {
         return tasks.stream()
                 .filter(Reasons::hasFailed)

@@ -5,10 +5,8 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
-import belt.client.TaskSummary;
-import java.util.ArrayList;
+import belt.client.ServiceSummary;
 import java.util.List;
-import java.util.Map;
 
 /// `belt service ps`.
 final class ServicePs implements Command {
@@ -28,14 +26,9 @@ final class ServicePs implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterClient client = call.apis().manager().client();
-        var ids = new ArrayList<String>();
-        for (String name : call.arguments()) {
-            ids.add(ServiceNames.require(client, name).id());
-        }
-        Map<String, List<String>> filters = options.filters(call);
-        filters.put("service", ids);
-        List<TaskSummary> tasks = client.tasks(filters);
-        new TaskTable(call, client, options.style(call)).print(tasks);
+        List<ServiceSummary> services =
+                call.arguments().stream().map(name -> ServiceNames.require(client, name)).toList();
+        new TaskTable(call, client, options.style(call)).print(services, options.filters(call));
         return Exit.DONE;
     }
 }

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.output.Pages;
 import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.client.ClusterClient;
@@ -27,6 +28,11 @@ import java.util.stream.Collectors;
 /// Tasks as docker 28 shows them: per slot the newest first, older ones indented below it.
 public final class TaskTable {
     private static final int SHORT_ID = 12;
+
+    // in slots
+    private static final int FIRST_PAGE = 200;
+    private static final int PAGE = 5_000;
+    private static final long LAST_SLOT = Integer.MAX_VALUE;
 
     /// The options of every command that lists tasks.
     public static final class Options {
@@ -82,15 +88,55 @@ public final class TaskTable {
     }
 
     public void print(List<TaskSummary> tasks) {
-        List<Row> rows = rows(tasks);
-        style.format()
-                .ifPresentOrElse(
-                        text -> call.out().docker(view(), rows, text),
-                        () -> call.out().list(view(), rows));
+        var pages = new Pages<>(call.out(), view(), style.format());
+        pages.add(rows(tasks, names(style.resolve() && !tasks.isEmpty())));
+        pages.end();
     }
 
-    private List<Row> rows(List<TaskSummary> tasks) {
-        boolean resolve = style.resolve() && !tasks.isEmpty();
+    /// The tasks of services. Those of large ones are read and printed a page at a time.
+    public void print(List<ServiceSummary> services, Map<String, List<String>> filters) {
+        var own = new LinkedHashMap<>(filters);
+        if (services.stream().noneMatch(ServiceSummary::isLarge)) {
+            own.put("service", services.stream().map(ServiceSummary::id).toList());
+            print(client.tasks(own));
+            return;
+        }
+        var pages = new Pages<>(call.out(), view(), style.format());
+        Names names = names(style.resolve());
+        for (ServiceSummary service :
+                services.stream()
+                        .distinct()
+                        .sorted(Comparator.comparing(ServiceSummary::name, NaturalOrder.INSTANCE))
+                        .toList()) {
+            own.put("service", List.of(service.id()));
+            for (long first = 0; first >= 0; ) {
+                first = page(service, own, first, names, pages);
+            }
+        }
+        pages.end();
+    }
+
+    /// @return the first slot of the next page; negative after the last one
+    private long page(
+            ServiceSummary service,
+            Map<String, List<String>> filters,
+            long first,
+            Names names,
+            Pages<Row> pages) {
+        // slots beyond the number of replicas remain when a service is scaled down
+        long end = first + (first == 0 ? FIRST_PAGE : PAGE);
+        long last = service.isLarge() && first <= service.desired() ? end - 1 : LAST_SLOT;
+        List<TaskSummary> tasks = client.tasks(filters, first, last);
+        pages.add(rows(tasks, names));
+        boolean wasAll =
+                tasks.stream().anyMatch(task -> task.slot() > last); // an older manager's answer
+        return last == LAST_SLOT || wasAll ? -1 : end;
+    }
+
+    /// By ids.
+    private record Names(Map<String, String> services, Map<String, String> nodes) {}
+
+    private Names names(boolean resolve) {
         Map<String, String> services =
                 resolve
                         ? client.services().stream()
@@ -101,11 +147,20 @@ public final class TaskTable {
                         ? client.nodes().stream()
                                 .collect(Collectors.toMap(NodeSummary::id, NodeSummary::hostname))
                         : Map.of();
+        return new Names(services, nodes);
+    }
+
+    private static List<Row> rows(List<TaskSummary> tasks, Names names) {
         var rows = new ArrayList<Row>();
         for (TaskSummary task : tasks) {
-            String service = services.getOrDefault(task.serviceId(), task.serviceId());
+            String service = names.services().getOrDefault(task.serviceId(), task.serviceId());
             String name = service + "." + (task.slot() > 0 ? task.slot() : task.nodeId());
-            rows.add(new Row(task, name, name, nodes.getOrDefault(task.nodeId(), task.nodeId())));
+            rows.add(
+                    new Row(
+                            task,
+                            name,
+                            name,
+                            names.nodes().getOrDefault(task.nodeId(), task.nodeId())));
         }
         rows.sort(
                 Comparator.comparing(Row::name, NaturalOrder.INSTANCE)
@@ -151,7 +206,8 @@ public final class TaskTable {
 
     static String image(TaskSummary task) {
         if (!task.image().isEmpty()) {
-            return task.image().replaceFirst("@sha256:.*", "");
+            int digest = task.image().indexOf("@sha256:");
+            return digest < 0 ? task.image() : task.image().substring(0, digest);
         }
         List<String> command = task.document().texts("Spec", "ContainerSpec", "Command");
         return command.isEmpty() ? "" : command.getFirst();

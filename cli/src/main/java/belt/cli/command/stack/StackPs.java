@@ -6,10 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.command.service.TaskTable;
 import belt.client.ClusterClient;
-import belt.client.ServiceSummary;
 import belt.operations.stack.StackNames;
-import java.util.List;
-import java.util.Map;
 
 /// `belt stack ps`.
 final class StackPs implements Command {
@@ -28,13 +25,9 @@ final class StackPs implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterClient client = call.apis().manager().client();
-        Map<String, List<String>> filters = options.filters(call);
-        filters.put(
-                "service",
-                StackNames.services(client, call.argument(0)).stream()
-                        .map(ServiceSummary::id)
-                        .toList());
-        new TaskTable(call, client, options.style(call)).print(client.tasks(filters));
+
+        new TaskTable(call, client, options.style(call))
+                .print(StackNames.services(client, call.argument(0)), options.filters(call));
         return Exit.DONE;
     }
 }

@@ -39,6 +39,9 @@ public final class Dispatcher implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(500);
     private static final Duration NEWS_INTERVAL = Duration.ofMillis(20);
 
+    /// The log waits while the store is read for them.
+    private static final int CHANGES_AT_ONCE = 1_000;
+
     private sealed interface Event {
         record Arrived(NodeLink link, Message message, long atNanos) implements Event {}
 
@@ -156,8 +159,8 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     private boolean turn(List<Change> changes) {
-        if (!changes.isEmpty()) {
-            route(changes);
+        for (int from = 0; from < changes.size(); from += CHANGES_AT_ONCE) {
+            route(changes.subList(from, Math.min(changes.size(), from + CHANGES_AT_ONCE)));
         }
         woken.set(false);
         boolean arrived = false;

@@ -69,7 +69,7 @@ final class DrainGate {
     ///
     /// @return whether the change must not be sent to the task's node yet
     boolean holds(@Nullable Task before, Task after) {
-        if (held.containsKey(after.id())) {
+        if (!held.isEmpty() && held.containsKey(after.id())) {
             return true;
         }
         boolean ends =

@@ -2,18 +2,27 @@ package belt.control.dispatcher;
 
 import belt.api.Message;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.SequencedSet;
 
-/// The sessions with assignments to send, in the order in which they got them. A message costs as much as several tasks in it, so only so
-/// many are sent in a second: in a deployment on thousands of nodes each gets few long messages. Used only by the dispatcher's thread.
+/// The sessions with assignments to send. A message costs as much as several tasks in it. So nodes that get one after the other share a
+/// limited rate, and wait in turn: in a deployment on thousands of nodes each gets few long messages. Used only by the dispatcher's thread.
 final class NewsQueue {
-    /// So many are sent at once after a quiet time.
+    /// A node that got nothing for so long does not wait.
+    static final Duration QUIET = Duration.ofSeconds(10);
+
+    /// Nor do so many messages after a quiet time.
     static final int BURST = 1_000;
 
-    static final Duration PER_MESSAGE = Duration.ofNanos(500_000);
+    static final Duration PER_MESSAGE = Duration.ofMillis(1);
 
-    private final SequencedSet<Session> due = new LinkedHashSet<>();
+    private final List<Session> fresh = new ArrayList<>();
+    private final SequencedSet<Session> waiting = new LinkedHashSet<>();
+    private final Map<Session, Long> lastSent = new HashMap<>();
 
     /// Until when the messages so far have used up the rate.
     private long spentUntil;
@@ -23,28 +32,46 @@ final class NewsQueue {
     }
 
     void add(Session session) {
-        due.add(session);
+        if (!session.queued) {
+            session.queued = true;
+            fresh.add(session);
+        }
     }
 
     void remove(Session session) {
-        due.remove(session);
+        fresh.remove(session);
+        waiting.remove(session);
+        lastSent.remove(session);
     }
 
     boolean isEmpty() {
-        return due.isEmpty();
+        return waiting.isEmpty();
     }
 
     void send(long nowNanos) {
-        long cost = PER_MESSAGE.toNanos();
-        long credit = Math.min(nowNanos - spentUntil, BURST * cost);
-        while (credit >= cost && !due.isEmpty()) {
-            Session session = due.removeFirst();
-            Message.Assignments news = session.takeNews();
-            if (news != null) {
-                session.link.send(news);
-                credit -= cost;
+        for (Session session : fresh) {
+            Long last = lastSent.get(session);
+            if (last == null || nowNanos - last >= QUIET.toNanos()) {
+                send(session, nowNanos);
+            } else {
+                waiting.add(session);
             }
         }
+        fresh.clear();
+        long cost = PER_MESSAGE.toNanos();
+        long credit = Math.min(nowNanos - spentUntil, BURST * cost);
+        for (; credit >= cost && !waiting.isEmpty(); credit -= cost) {
+            send(waiting.removeFirst(), nowNanos);
+        }
         spentUntil = nowNanos - credit;
+    }
+
+    private void send(Session session, long nowNanos) {
+        session.queued = false;
+        Message.Assignments news = session.takeNews();
+        if (news != null) {
+            session.link.send(news);
+            lastSent.put(session, nowNanos);
+        }
     }
 }

@@ -29,6 +29,9 @@ final class Session {
     private final List<TaskId> removed = new ArrayList<>();
     private boolean full;
 
+    /// Whether it is in the {@link NewsQueue}.
+    boolean queued;
+
     /// The node's number, if it supports the cluster's networks.
     long nodeNumber;
 

@@ -39,14 +39,18 @@ final class StatusIntake {
     }
 
     void flush() {
-        if (reports.isEmpty()) {
-            return;
+        for (int from = 0; from < reports.size(); from += REPORTS_PER_CHANGE) {
+            flush(reports.subList(from, Math.min(reports.size(), from + REPORTS_PER_CHANGE)));
         }
+        reports.clear();
+    }
+
+    private void flush(List<Report> some) {
         Instant now = clock.instant();
         var hard = new ArrayList<Action.TaskReport>();
         var soft = new ArrayList<SoftChange>();
         store.read(view -> {
-            for (Report report : reports) {
+            for (Report report : some) {
                 Task task = view.task(report.update().id()).orElse(null);
                 // a node may only report its own tasks (swarm-semantics §1.2)
                 if (task != null && report.from().equals(task.nodeId())) {
@@ -55,13 +59,11 @@ final class StatusIntake {
             }
             return true;
         });
-        reports.clear();
         if (!soft.isEmpty()) {
             store.soft(soft);
         }
-        for (int from = 0; from < hard.size(); from += REPORTS_PER_CHANGE) {
-            int to = Math.min(hard.size(), from + REPORTS_PER_CHANGE);
-            proposer.propose(List.of(new Action.ReportTasks(hard.subList(from, to))));
+        if (!hard.isEmpty()) {
+            proposer.propose(List.of(new Action.ReportTasks(hard)));
         }
     }
 

@@ -25,6 +25,7 @@ final class Field {
     private final Form form;
     private final boolean nullable;
     private final MethodHandle getter;
+    private volatile @Nullable Object missing;
 
     private Field(
             String name,
@@ -68,6 +69,16 @@ final class Field {
         throw new IllegalArgumentException(type + " is too general for the wire");
     }
 
+    /// Made on first use: a record may contain others of its type.
+    private @Nullable Object defaultValue() {
+        Object known = missing;
+        if (known == null) {
+            known = form.defaultValue();
+            missing = known;
+        }
+        return known;
+    }
+
     int wire() {
         return shape == Shape.MAP ? 2 : form.wire();
     }
@@ -88,7 +99,7 @@ final class Field {
         }
         switch (shape) {
             case SINGLE -> {
-                if (nullable || !form.isDefault(value)) {
+                if (nullable || !value.equals(defaultValue())) {
                     key(out);
                     form.write(out, value);
                 }
@@ -146,7 +157,7 @@ final class Field {
             return read;
         }
         return switch (shape) {
-            case SINGLE -> form.defaultValue();
+            case SINGLE -> defaultValue();
             case LIST -> List.of();
             case MAP -> Map.of();
         };

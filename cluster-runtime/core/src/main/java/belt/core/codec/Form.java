@@ -31,10 +31,6 @@ record Form(
         return missing.get();
     }
 
-    boolean isDefault(Object value) {
-        return value.equals(missing.get());
-    }
-
     static Form of(Class<?> type) {
         if (type == boolean.class || type == Boolean.class) {
             return new Form(

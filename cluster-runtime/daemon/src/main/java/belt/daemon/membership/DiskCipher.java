@@ -1,6 +1,5 @@
 package belt.daemon.membership;
 
-import belt.core.Bytes;
 import belt.pki.storage.DataKey;
 import belt.raft.LogCipher;
 import java.security.SecureRandom;
@@ -11,11 +10,11 @@ record DiskCipher(DataKey key, SecureRandom random) implements LogCipher {
 
     @Override
     public byte[] seal(byte[] plain) {
-        return key.seal(Bytes.of(plain), OWNER, random).toArray();
+        return key.seal(plain, OWNER, random);
     }
 
     @Override
     public byte[] open(byte[] sealed) {
-        return key.open(Bytes.of(sealed), OWNER).toArray();
+        return key.open(sealed, OWNER);
     }
 }

@@ -22,8 +22,9 @@ public final class DataKey {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
 
-    /// The native provider copies its input and output, which a snapshot is too large for.
-    private static final int MAX_NATIVE_BYTES = 4 << 20;
+    /// The native provider copies its input and output. The other one takes seconds for a large snapshot.
+    private static final long MAX_NATIVE_BYTES =
+            Math.max(4 << 20, Runtime.getRuntime().maxMemory() / 12);
 
     private final Secret text;
     private final SecretKeySpec key;
@@ -54,9 +55,14 @@ public final class DataKey {
     ///
     /// @param owner the object that the content belongs to; the content cannot be passed off as that of another one
     public Bytes seal(Bytes content, String owner, SecureRandom random) {
+        return Bytes.of(seal(content.toArray(), owner, random));
+    }
+
+    /// The same without copies, for snapshots.
+    public byte[] seal(byte[] plain, String owner, SecureRandom random) {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
-        byte[] plain = content.toArray();
+
         byte[] sealed = new byte[NONCE_BYTES + plain.length + TAG_BITS / 8];
         System.arraycopy(nonce, 0, sealed, 0, NONCE_BYTES);
         try {
@@ -65,17 +71,21 @@ public final class DataKey {
         } catch (GeneralSecurityException e) {
             throw new BeltException.Bug("content of " + owner + " cannot be encrypted", e);
         }
-        return Bytes.of(sealed);
+        return sealed;
     }
 
     /// Decrypts the result of {@link #seal} for the same owner.
     ///
     /// @throws BeltException.OperationFailed if it was changed, or belongs to another key or owner
     public Bytes open(Bytes sealed, String owner) {
-        byte[] all = sealed.toArray();
+        return Bytes.of(open(sealed.toArray(), owner));
+    }
+
+    /// The same without copies.
+    public byte[] open(byte[] all, String owner) {
         try {
             Cipher cipher = cipher(Cipher.DECRYPT_MODE, all, owner, all.length);
-            return Bytes.of(cipher.doFinal(all, NONCE_BYTES, all.length - NONCE_BYTES));
+            return cipher.doFinal(all, NONCE_BYTES, all.length - NONCE_BYTES);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new BeltException.OperationFailed(
                     PkiProblem.CONTENT_UNREADABLE,

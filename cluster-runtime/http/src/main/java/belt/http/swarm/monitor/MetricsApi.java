@@ -16,9 +16,12 @@ import belt.model.Service;
 import belt.model.ServiceMode;
 import belt.model.TaskState;
 import belt.store.View;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// `GET /metrics` for Prometheus: this node, its part in the Raft group, and on the leader the whole cluster, so that a
@@ -107,17 +110,19 @@ public final class MetricsApi {
     }
 
     private static void cluster(MetricsText text, View view) {
-        var nodes = new TreeMap<String, Integer>();
+        var kinds = new HashMap<List<Enum<?>>, Integer>();
         for (Node node : view.nodes()) {
-            nodes.merge(
-                    Words.of(node.spec().role())
-                            + " "
-                            + Words.of(NodeJson.status(node).state())
-                            + " "
-                            + Words.of(node.spec().availability()),
+            kinds.merge(
+                    List.of(
+                            node.spec().role(),
+                            NodeJson.status(node).state(),
+                            node.spec().availability()),
                     1,
                     Integer::sum);
         }
+        var nodes = new TreeMap<String, Integer>();
+        kinds.forEach((kind, count) ->
+                nodes.put(kind.stream().map(Words::of).collect(Collectors.joining(" ")), count));
         text.gauge("belt_cluster_nodes", "Nodes of the cluster; on the leader only.");
         nodes.forEach((key, count) -> {
             String[] words = key.split(" ");

@@ -18,7 +18,6 @@ import belt.model.TaskSpec;
 import belt.model.TaskState;
 import belt.store.View;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// `/tasks`.
@@ -75,12 +75,11 @@ public final class TasksApi {
             throws IOException {
         Filters filters = Filters.parse(exchange, FILTERS);
         filters.requireWords("desired-state", STATES, "desired-state");
-        List<Row> rows =
-                cluster.store()
-                        .read(view ->
-                                rows(view, filters).stream()
-                                        .filter(row -> isAsUpToDate(view, row, filters, cluster))
-                                        .toList());
+        var selection = new TaskSelection(exchange.query());
+        List<Row> rows = cluster.store().read(view -> rows(view, filters, selection, cluster));
+        if (!selection.omitted().isEmpty()) {
+            exchange.with(TaskSelection.OMITTED, selection.omitted());
+        }
         exchange.longJson(
                 200,
                 json ->
@@ -90,20 +89,30 @@ public final class TasksApi {
                                         TaskJson.write(o, row.task(), row.spec(), row.networks())));
     }
 
-    private static List<Row> rows(View view, Filters filters) {
+    private static List<Row> rows(
+            View view,
+            Filters filters,
+            TaskSelection selection,
+            LocalNode.Standing.Leading cluster) {
         Set<ServiceId> services = new HashSet<>();
         filters.all("service").forEach(each -> services.add(service(view, each)));
         Set<NodeId> nodes = new HashSet<>();
         filters.all("node").forEach(each -> nodes.add(Lookup.node(view, each).id()));
-        List<Row> rows = new ArrayList<>();
-        for (Task task : candidates(view, services, nodes)) {
-            NodeId node = task.nodeId();
-            if ((nodes.isEmpty() || node != null && nodes.contains(node))
-                    && matches(view, task, filters)) {
-                rows.add(row(view, task));
+        boolean narrowed =
+                Stream.of("id", "name", "label", "desired-state", "runtime").anyMatch(filters::has);
+        boolean byAge = filters.has("_up-to-date");
+        for (Collection<Task> some : candidates(view, services, nodes)) {
+            for (Task task : some) {
+                NodeId node = task.nodeId();
+                if (selection.covers(task)
+                        && (nodes.isEmpty() || node != null && nodes.contains(node))
+                        && (!narrowed || matches(view, task, filters))
+                        && (!byAge || isAsUpToDate(view, task, filters, cluster))) {
+                    selection.add(task);
+                }
             }
         }
-        return rows;
+        return selection.tasks().stream().map(task -> row(view, task)).toList();
     }
 
     /// A removed service can still be queried by its id, while its tasks stop.
@@ -112,12 +121,12 @@ public final class TasksApi {
         return view.tasksOf(id).isEmpty() ? Lookup.service(view, text).id() : id;
     }
 
-    private static Collection<Task> candidates(
+    private static List<Collection<Task>> candidates(
             View view, Set<ServiceId> services, Set<NodeId> nodes) {
         if (!services.isEmpty()) {
-            return services.stream().flatMap(id -> view.tasksOf(id).stream()).toList();
+            return services.stream().map(view::tasksOf).toList();
         }
-        return nodes.size() == 1 ? view.tasksOn(nodes.iterator().next()) : view.tasks();
+        return nodes.isEmpty() ? List.of(view.tasks()) : nodes.stream().map(view::tasksOn).toList();
     }
 
     private static boolean matches(View view, Task task, Filters filters) {
@@ -151,13 +160,10 @@ public final class TasksApi {
 
     /// Clients that wait for an update count the tasks that are up to date.
     private static boolean isAsUpToDate(
-            View view, Row row, Filters filters, LocalNode.Standing.Leading cluster) {
-        if (!filters.has("_up-to-date")) {
-            return true;
-        }
+            View view, Task task, Filters filters, LocalNode.Standing.Leading cluster) {
         boolean current =
-                view.service(row.task().serviceId())
-                        .map(service -> cluster.control().isUpToDate(view, service, row.task()))
+                view.service(task.serviceId())
+                        .map(service -> cluster.control().isUpToDate(view, service, task))
                         .orElse(false);
         return filters.any("_up-to-date", word -> word.equals("true") == current);
     }

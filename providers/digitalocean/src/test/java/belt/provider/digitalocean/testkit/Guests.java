@@ -7,6 +7,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +26,12 @@ record Guests(FakeAccount account, Instant now) {
     }
 
     List<CloudGuest> list() {
-        return account.existing().stream().map(this::guest).toList();
+        var known = new HashMap<List<Object>, List<Opening>>();
+        return account.existing().stream().map(droplet -> guest(droplet, known)).toList();
     }
 
-    private CloudGuest guest(FakeDroplet droplet) {
+    /// @param known openings by direction and firewalls: thousands of droplets have the same
+    private CloudGuest guest(FakeDroplet droplet, Map<List<Object>, List<Opening>> known) {
         List<Map<String, Object>> walls =
                 account.firewalls.values().stream()
                         .filter(wall ->
@@ -40,6 +43,7 @@ record Guests(FakeAccount account, Instant now) {
                         .map(FakeAccount.FakeKey::publicKey)
                         .toList();
         String range = vpc(droplet.region);
+        List<Object> ids = walls.stream().<Object>map(wall -> wall.get("id")).toList();
         return new CloudGuest(
                 Long.toString(droplet.id),
                 droplet.powered(now),
@@ -57,8 +61,11 @@ record Guests(FakeAccount account, Instant now) {
                         range,
                         droplet.privateAddress,
                         droplet.publicAddress),
-                openings(walls, "inbound_rules", "sources"),
-                openings(walls, "outbound_rules", "destinations"));
+                known.computeIfAbsent(
+                        List.of("in", ids), _ -> openings(walls, "inbound_rules", "sources")),
+                known.computeIfAbsent(
+                        List.of("out", ids),
+                        _ -> openings(walls, "outbound_rules", "destinations")));
     }
 
     /// A droplet without a firewall is open; one with several gets the sum of their rules.
