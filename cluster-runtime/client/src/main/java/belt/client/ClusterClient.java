@@ -452,7 +452,7 @@ public final class ClusterClient implements AutoCloseable {
     // nodes
 
     public List<NodeSummary> nodes() {
-        return list("/nodes").stream().map(NodeSummary::of).toList();
+        return NodeSummary.ofCompact(list("/nodes?compact=1"));
     }
 
     /// @param name id, host name, or id prefix

@@ -1,5 +1,6 @@
 package belt.client;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A node of the cluster.
@@ -29,6 +30,20 @@ public record NodeSummary(
     ///
     /// @param reachability `reachable` or `unreachable`
     public record Standing(boolean leader, String reachability) {}
+
+    /// A node without `TLSInfo` has that of the one before it.
+    static List<NodeSummary> ofCompact(List<JsonObject> nodes) {
+        Object last = null;
+        for (JsonObject node : nodes) {
+            Object own = node.find("Description", "TLSInfo");
+            if (own != null) {
+                last = own;
+            } else if (last != null) {
+                node.put(last, "Description", "TLSInfo");
+            }
+        }
+        return nodes.stream().map(NodeSummary::of).toList();
+    }
 
     static NodeSummary of(JsonObject node) {
         return new NodeSummary(

@@ -1,8 +1,7 @@
 package belt.daemon;
 
-import belt.core.BeltException;
 import belt.core.Deadline;
-import belt.linux.MappedFiles;
+import belt.linux.memory.MappedFiles;
 import java.io.IOException;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -58,7 +57,7 @@ final class SpareMemory implements Runnable {
         if (idle == IDLE_INTERVALS) {
             try {
                 MappedFiles.release();
-            } catch (IOException | BeltException e) {
+            } catch (IOException e) {
                 LOG.debug("mapped files stay resident: {}", e.getMessage());
             }
         }

@@ -46,6 +46,7 @@ final class Drill {
 
         ManagerProcess full = leaderAfter(3 * tasks / PARTS);
         full.disk().fill();
+        writeUntilRefused(full);
         awaitSuccessor(full, "out of disk");
         full.disk().free();
         full.kill();
@@ -94,6 +95,12 @@ final class Drill {
         }
         return findWriting(cluster.managers())
                 .orElseThrow(() -> new SimulationFailed("no manager leads"));
+    }
+
+    /// The log has some room of its own, which the deployment may not use up.
+    private void writeUntilRefused(ManagerProcess leader) throws InterruptedException {
+        Deadline.in(LIMIT)
+                .await(Duration.ofMillis(1), () -> findWriting(List.of(leader)).isEmpty());
     }
 
     private Optional<ManagerProcess> findWriting(List<ManagerProcess> managers) {

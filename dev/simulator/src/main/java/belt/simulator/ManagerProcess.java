@@ -53,7 +53,8 @@ final class ManagerProcess implements AutoCloseable {
         Path folder = Files.createDirectories(parent.resolve(name));
         // as root they would all program the cluster's networks into this machine's kernel
         String java =
-                "-Duser.name=simulator -Xlog:gc:file="
+                (options.networks() ? "" : "-Duser.name=simulator")
+                        + " -Xlog:gc:file="
                         + folder.resolve("collections")
                         + ":time:filecount=0 "
                         + options.managerJava();

@@ -53,13 +53,13 @@ public record Options(
               --agents N       simulated nodes (1000)
               --tasks N        tasks of a deployment (10000)
               --warmups N      deployments after the cold one that are not counted (2)
-              --rounds N       deployments that are counted; the median is reported (3)
+              --rounds N       deployments that are counted; the median is reported (3); 0 for the cold one
               --joining        measure only how the nodes join, with a line for every 500
               --fail-over      kill the leader of three managers in each round, and measure the recovery
               --scaling        compare the cost of a task with that in a deployment of a tenth
               --update         measure a rolling update too, a tenth of the tasks at a time
-              --networks       put every task on an overlay network and behind a published port
-              --drill          stop, kill and starve the leader of three during a deployment; a third of the nodes die and return
+              --networks       put every task on an overlay network and behind a published port; needs root
+              --drill          stop, kill and starve the leader of three during a deployment; a third of the nodes die and return; needs root
               --soak           update and scale a service for --rounds minutes, and watch memory and log
               --idle SECONDS   how long to look at the idle cluster (10)
               --dir FOLDER     where the managers' state goes, on the disk to measure (/var/tmp)
@@ -80,6 +80,14 @@ public record Options(
         }
         if (draft.managers != 1 && draft.managers != 3) {
             throw new IllegalArgumentException("--managers is " + draft.managers + ", not 1 or 3");
+        }
+        if (draft.rounds == 0 && draft.mode != Mode.DEPLOY && draft.mode != Mode.UPDATE) {
+            throw new IllegalArgumentException(
+                    "--rounds is 0, and only a deployment has a cold round that can count instead");
+        }
+        if (draft.networks && draft.options().managers() != 1) {
+            throw new IllegalArgumentException(
+                    "--networks takes one manager: each would program the same kernel");
         }
         return draft.options();
     }
@@ -109,7 +117,7 @@ public record Options(
                 case "--agents" -> agents = number(word, left);
                 case "--tasks" -> tasks = number(word, left);
                 case "--warmups" -> warmups = number(word, left);
-                case "--rounds" -> rounds = Math.max(1, number(word, left));
+                case "--rounds" -> rounds = number(word, left);
                 case "--joining" -> mode = Mode.JOINING;
                 case "--fail-over" -> mode = Mode.FAIL_OVER;
                 case "--scaling" -> mode = Mode.SCALING;

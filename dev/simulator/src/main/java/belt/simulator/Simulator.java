@@ -117,9 +117,12 @@ public final class Simulator {
         out.println();
         out.println(Phase.HEADER);
         var deployments = new Deployments(cluster, options);
-        deploy(deployments, "cold", options.tasks(), 1);
+        List<Deployment> cold = deploy(deployments, "cold", options.tasks(), 1);
         deploy(deployments, "warm-up", options.tasks(), options.warmups());
-        List<Deployment> rounds = deploy(deployments, "warm", options.tasks(), options.rounds());
+        List<Deployment> rounds =
+                options.rounds() == 0
+                        ? cold
+                        : deploy(deployments, "warm", options.tasks(), options.rounds());
         bounds.deployment(
                 new Bounds.Size(options.managers(), options.agents(), options.tasks()), rounds);
         if (options.mode() == Options.Mode.SCALING) {

@@ -16,6 +16,9 @@ final class Soak {
     /// The time is divided into so many parts. The first warms up; the last is compared with the second.
     private static final int PARTS = 4;
 
+    /// Between two snapshots the log grows by so much.
+    private static final double LOG_CYCLE_MB = 32;
+
     private record Sample(int part, double residentMb, double logMb) {}
 
     private Soak() {}
@@ -65,7 +68,7 @@ final class Soak {
                 most(samples, PARTS - 1, Sample::residentMb));
         bounds.flat(
                 "log and snapshots",
-                most(samples, 1, Sample::logMb),
+                Math.max(LOG_CYCLE_MB, most(samples, 1, Sample::logMb)),
                 most(samples, PARTS - 1, Sample::logMb));
         bounds.none("nodes called down", cluster.nodesCalledDown());
     }

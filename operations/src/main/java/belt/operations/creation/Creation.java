@@ -222,13 +222,21 @@ public final class Creation implements StageLog {
 
     @Override
     public void reached(String machine, Stage stage) {
-        Item item = find(machine).orElse(null);
-        if (item == null) {
-            return;
-        }
-        int further = stage.compareTo(item.stage());
-        if (further > 0 || further == 0 && item.failure() != null) {
-            write(stage.word(), machine, Map.of("id", item.id()));
+        reached(List.of(machine), stage);
+    }
+
+    @Override
+    public void reached(List<String> machines, Stage stage) {
+        List<Journal.Entry> lines =
+                machines.stream()
+                        .flatMap(machine -> find(machine).stream())
+                        .filter(item ->
+                                stage.compareTo(item.stage()) > 0
+                                        || stage == item.stage() && item.failure() != null)
+                        .map(item -> line(stage.word(), item.name(), Map.of("id", item.id())))
+                        .toList();
+        if (!lines.isEmpty()) {
+            write(lines, "");
         }
     }
 

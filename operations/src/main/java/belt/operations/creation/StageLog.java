@@ -8,6 +8,11 @@ public interface StageLog {
     /// A machine reached a stage. One that it had reached before is not written again.
     void reached(String machine, Stage stage);
 
+    /// The same for many, with one write where the log can.
+    default void reached(List<String> machines, Stage stage) {
+        machines.forEach(machine -> reached(machine, stage));
+    }
+
     /// A machine failed to reach the next stage.
     void failed(String machine, BeltException problem);
 
@@ -17,6 +22,11 @@ public interface StageLog {
             @Override
             public void reached(String machine, Stage stage) {
                 logs.forEach(log -> log.reached(machine, stage));
+            }
+
+            @Override
+            public void reached(List<String> machines, Stage stage) {
+                logs.forEach(log -> log.reached(machines, stage));
             }
 
             @Override

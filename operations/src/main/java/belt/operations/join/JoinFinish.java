@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -176,18 +177,21 @@ public final class JoinFinish implements Finish {
             progress.note(String.valueOf(e.getMessage()));
             return;
         }
-        for (Machine machine : List.copyOf(left.values())) {
+        Predicate<String> isIn =
+                name ->
+                        nodes.get(name) instanceof NodeSummary node
+                                && node.ready()
+                                && (role == JoinRole.WORKER || node.manager());
+        List<Machine> joined =
+                left.values().stream()
+                        .filter(machine ->
+                                isIn.test(machine.name()) || waiting.containsKey(machine.name()))
+                        .toList();
+        log.reached(joined.stream().map(Machine::name).toList(), Stage.JOINED);
+        log.reached(joined.stream().map(Machine::name).filter(isIn).toList(), Stage.READY);
+        for (Machine machine : joined) {
             String name = machine.name();
-            NodeSummary node = nodes.get(name);
-            boolean in =
-                    node != null && node.ready() && (role == JoinRole.WORKER || node.manager());
-            if (!in && !waiting.containsKey(name)) {
-                continue;
-            }
-            log.reached(name, Stage.JOINED);
-            if (in) {
-                log.reached(name, Stage.READY);
-            }
+            boolean in = isIn.test(name);
             progress.done(name, in ? "joined as a " + role.word() : "waits for approval");
             outcomes.add(new Outcome.Done<>(name, machine));
             left.remove(name);

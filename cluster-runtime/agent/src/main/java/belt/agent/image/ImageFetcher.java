@@ -27,6 +27,9 @@ final class ImageFetcher {
     /// How long a source may take to appear or come back: the report of a new image may be on its way, or beltd may be restarting.
     private static final Duration GRACE = Duration.ofSeconds(10);
 
+    private static final Duration MIN_PAUSE = Duration.ofMillis(30);
+    private static final Duration MAX_PAUSE = Duration.ofMillis(500);
+
     /// Connects to the node that the leader has named.
     @FunctionalInterface
     interface Dialer {
@@ -76,7 +79,8 @@ final class ImageFetcher {
 
     private ImageStore.Stored fetch(String digest) throws IOException, InterruptedException {
         var failed = new ArrayList<NodeId>();
-        var backoff = new Backoff(Duration.ofMillis(20), Duration.ofMillis(500));
+        var backoff = new Backoff(MIN_PAUSE, MAX_PAUSE);
+        long begun = System.nanoTime();
         int unreached = 0;
         String reason = "no connected node has it";
         Deadline grace = null;
@@ -89,7 +93,14 @@ final class ImageFetcher {
                             _ -> true);
             NodeId node = source.node();
             if (node == null && source.later()) {
-                Deadline.in(GRACE).pause(backoff.next());
+                // the turn is noticed soon after it has come, and those that wait long ask seldom
+                Deadline.in(GRACE)
+                        .pause(
+                                Duration.ofNanos(
+                                        Math.clamp(
+                                                (System.nanoTime() - begun) / 16,
+                                                MIN_PAUSE.toNanos(),
+                                                MAX_PAUSE.toNanos())));
             } else if (node == null) {
                 grace = grace == null ? Deadline.in(GRACE) : grace;
                 if (!grace.pause(backoff.next())) {

@@ -33,10 +33,22 @@ public final class NodeJson {
 
     /// Writes a node as a JSON value.
     public static void write(JsonWriter out, Node node, Standing standing) {
+        write(out, node, standing, true);
+    }
+
+    /// @param tls whether with `TLSInfo`
+    public static void write(JsonWriter out, Node node, Standing standing, boolean tls) {
         out.object(o -> {
             MetaJson.members(o, node.id().value(), node.meta());
             o.object("Spec", s -> spec(s, node.spec()));
-            o.object("Description", d -> description(d, node.description()));
+            o.object(
+                    "Description",
+                    d -> {
+                        description(d, node.description());
+                        if (tls) {
+                            tls(d, node.description());
+                        }
+                    });
             o.object(
                     "Status",
                     s -> {
@@ -102,6 +114,9 @@ public final class NodeJson {
         if (description.knowsHttps()) {
             o.flag("BeltRoutes", true);
         }
+    }
+
+    private static void tls(JsonWriter o, NodeDescription description) {
         o.object(
                 "TLSInfo",
                 t -> {

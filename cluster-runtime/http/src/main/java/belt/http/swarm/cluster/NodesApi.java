@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// `/nodes`.
@@ -51,11 +52,25 @@ public final class NodesApi {
                                         .filter(node -> matches(node, filters))
                                         .toList());
         Standings standings = standings(cluster);
+        // belt's own parameter: more than half of a node's document is the same as that of the node
+        // before it
+        boolean compact = exchange.query().lenientFlag("compact");
         exchange.longJson(
                 200,
                 json ->
                         json.array(
-                                nodes, (o, node) -> NodeJson.write(o, node, standings.of(node))));
+                                IntStream.range(0, nodes.size()).boxed().toList(),
+                                (o, i) -> {
+                                    Node node = nodes.get(i);
+                                    boolean repeated =
+                                            compact
+                                                    && i > 0
+                                                    && nodes.get(i - 1)
+                                                            .description()
+                                                            .tls()
+                                                            .equals(node.description().tls());
+                                    NodeJson.write(o, node, standings.of(node), !repeated);
+                                }));
     }
 
     private static boolean matches(Node node, Filters filters) {

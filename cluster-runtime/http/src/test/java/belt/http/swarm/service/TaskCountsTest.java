@@ -85,4 +85,25 @@ class TaskCountsTest {
 
         assertThat(counts).isEqualTo(new ServiceJson.Counts(0, wanted, completed));
     }
+
+    @Test
+    void aServiceWithMoreTasksThanNodesIsCountedTheSame() {
+        ServiceId web =
+                cluster.addService(
+                        """
+                        {"Name":"web","TaskTemplate":{"ContainerSpec":{"Image":"x"}},"Mode":{"Replicated":{"Replicas":30}}}
+                        """,
+                        RUNNING,
+                        RUNNING,
+                        RUNNING);
+        assertThat(running(web)).isEqualTo(3);
+
+        cluster.apply(
+                new Action.SetNodeDown(
+                        cluster.store().read(view -> view.nodes().iterator().next().id()),
+                        true,
+                        ""));
+
+        assertThat(running(web)).isEqualTo(2);
+    }
 }

@@ -1,7 +1,8 @@
-package belt.linux;
+package belt.linux.memory;
 
 import java.io.IOException;
 import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
@@ -19,14 +20,17 @@ public final class MappedFiles {
             Pattern.compile("([0-9a-f]+)-([0-9a-f]+) r-[-x]p \\S+ \\S+ [1-9].*");
 
     private static final Pattern UNCHANGED = Pattern.compile("Anonymous: +0 kB");
+
+    @SuppressWarnings("restricted") // native access is allowed in this module
     private static final MethodHandle MADVISE =
-            Native.link(
-                    "madvise",
-                    FunctionDescriptor.of(
-                            ValueLayout.JAVA_INT,
-                            ValueLayout.JAVA_LONG,
-                            ValueLayout.JAVA_LONG,
-                            ValueLayout.JAVA_INT));
+            Linker.nativeLinker()
+                    .downcallHandle(
+                            Linker.nativeLinker().defaultLookup().findOrThrow("madvise"),
+                            FunctionDescriptor.of(
+                                    ValueLayout.JAVA_INT,
+                                    ValueLayout.JAVA_LONG,
+                                    ValueLayout.JAVA_LONG,
+                                    ValueLayout.JAVA_INT));
 
     private MappedFiles() {}
 
@@ -39,19 +43,21 @@ public final class MappedFiles {
             if (line.startsWith("Anonymous:")) {
                 if (mapping != null && UNCHANGED.matcher(line).matches()) {
                     long start = Long.parseUnsignedLong(mapping.group(1), 16);
-                    int _ =
-                            Native.call(
-                                    "madvise",
-                                    MADVISE,
-                                    start,
-                                    Long.parseUnsignedLong(mapping.group(2), 16) - start,
-                                    MADV_DONTNEED);
+                    release(start, Long.parseUnsignedLong(mapping.group(2), 16) - start);
                 }
                 mapping = null;
             } else if (line.indexOf('/') > 0) {
                 Matcher head = READ_ONLY.matcher(line);
                 mapping = head.matches() ? head : null;
             }
+        }
+    }
+
+    private static void release(long start, long length) throws IOException {
+        try {
+            int _ = (int) MADVISE.invokeExact(start, length, MADV_DONTNEED);
+        } catch (Throwable e) {
+            throw new IOException("the call of madvise was refused", e);
         }
     }
 }

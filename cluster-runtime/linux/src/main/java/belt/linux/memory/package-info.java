@@ -1,0 +1,5 @@
+/// The memory of this process.
+@NullMarked
+package belt.linux.memory;
+
+import org.jspecify.annotations.NullMarked;
