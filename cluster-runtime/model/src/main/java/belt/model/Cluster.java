@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param addressPool default address pools
 /// @param subnetSize prefix length of new networks
 /// @param dataPathPort VXLAN's UDP port
-/// @param removed removed nodes, rejected until their certificates have expired
+/// @param removed as older versions wrote it; nothing reads it, since every node that is not stored is refused
 /// @param dataKey encrypts the content of secrets and configs; empty before the first of them
 /// @param lastVni the VXLAN segment allocated last; 0 before the first network
 /// @param rotation the CA that replaces the present one; null unless that is in progress
@@ -89,10 +89,6 @@ public record Cluster(
 
     public Cluster withTokens(Secret worker, Secret manager) {
         return with(draft -> draft.tokens(worker, manager));
-    }
-
-    public Cluster withRemoved(List<RemovedNode> other) {
-        return with(draft -> draft.removed = other);
     }
 
     public Cluster withDataKey(Secret other) {
@@ -175,7 +171,7 @@ public record Cluster(
         private Secret managerToken;
         private String rootCertificate;
         private Secret rootKey;
-        private List<RemovedNode> removed;
+        private final List<RemovedNode> removed;
         private Secret dataKey;
         private int lastVni;
         private @Nullable RootRotation rotation;

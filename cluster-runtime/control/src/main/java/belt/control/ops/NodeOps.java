@@ -2,7 +2,6 @@ package belt.control.ops;
 
 import belt.control.roles.RaftMembership;
 import belt.control.roles.Roles;
-import belt.model.Cluster;
 import belt.model.JoinTicket;
 import belt.model.Membership;
 import belt.model.Node;
@@ -16,29 +15,19 @@ import belt.store.Action;
 import belt.store.Proposer;
 import belt.store.Store;
 import belt.store.TxResult;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /// Requested changes of nodes; only on the leader.
 public final class NodeOps {
-    /// A removed node's id is rejected until one week after its certificate has expired (swarm-semantics §5.4).
-    private static final Duration KEEP_REMOVED = Duration.ofDays(7);
-
     private final Store store;
     private final Commit commit;
     private final RaftMembership membership;
-    private final InstantSource clock;
 
-    public NodeOps(Store store, Proposer proposer, RaftMembership membership, InstantSource clock) {
+    public NodeOps(Store store, Proposer proposer, RaftMembership membership) {
         this.store = store;
         this.commit = new Commit(proposer, store);
         this.membership = membership;
-        this.clock = clock;
     }
 
     /// Replaces the spec of a node: labels, availability, role.
@@ -133,12 +122,6 @@ public final class NodeOps {
     ///
     /// @param force also if it is READY
     public void remove(NodeId id, boolean force) {
-        while (!tryRemove(id, force)) {
-            // the cluster object changed meanwhile: it must not be overwritten with an older one
-        }
-    }
-
-    private boolean tryRemove(NodeId id, boolean force) {
         Node node =
                 store.read(view -> view.node(id))
                         .orElseThrow(() -> SwarmTexts.nodeNotFound(id.value()));
@@ -148,20 +131,6 @@ public final class NodeOps {
         if (node.status().state() == NodeState.READY && !force) {
             throw SwarmTexts.notDown(node);
         }
-        Cluster cluster =
-                store.read(view -> Optional.ofNullable(view.cluster()))
-                        .orElseThrow(SwarmTexts::noCluster);
-        Instant now = clock.instant();
-        var removed = new ArrayList<Cluster.RemovedNode>();
-        cluster.removed().stream().filter(old -> old.until().isAfter(now)).forEach(removed::add);
-        removed.add(
-                new Cluster.RemovedNode(
-                        id, now.plus(cluster.spec().nodeCertExpiry()).plus(KEEP_REMOVED)));
-        return commit.of(
-                        new Action.RemoveNode(id),
-                        new Action.PutCluster(
-                                cluster.withRemoved(List.copyOf(removed)),
-                                cluster.meta().version()))
-                instanceof TxResult.Committed;
+        commit.of(new Action.RemoveNode(id));
     }
 }

@@ -31,8 +31,7 @@ class RootRotationTest {
     private final ClusterOps ops =
             new ClusterOps(
                     cluster.store, cluster.log, new CaLoader(new CurrentIdentity(), cluster.clock));
-    private final NodeOps nodes =
-            new NodeOps(cluster.store, cluster.log, new NoGroup(), cluster.clock);
+    private final NodeOps nodes = new NodeOps(cluster.store, cluster.log, new NoGroup());
     private Node one;
     private Node two;
 
@@ -119,7 +118,6 @@ class RootRotationTest {
         cluster.settle();
 
         assertThat(stored().rotation()).isNull();
-        assertThat(stored().removed()).hasSize(1);
     }
 
     @Test
@@ -167,7 +165,6 @@ class RootRotationTest {
         removal.join();
 
         assertThat(stored().rootCertificate()).isEqualTo(next.rootPem());
-        assertThat(stored().removed()).hasSize(1);
         assertThat(cluster.store.<Boolean>read(view -> view.node(two.id()).isPresent())).isFalse();
     }
 }

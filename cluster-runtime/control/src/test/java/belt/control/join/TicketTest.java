@@ -59,7 +59,7 @@ class TicketTest {
                     Secret.of("log key"),
                     new CaLoader(new CurrentIdentity(), clock));
     private final TicketOps tickets = new TicketOps(log);
-    private final NodeOps nodes = new NodeOps(store, log, new NoManagers(), clock);
+    private final NodeOps nodes = new NodeOps(store, log, new NoManagers());
 
     /// A Raft group without members.
     private static final class NoManagers implements RaftMembership {

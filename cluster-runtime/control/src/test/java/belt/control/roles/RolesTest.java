@@ -67,7 +67,7 @@ class RolesTest {
                                         .withLink(
                                                 new Location("aws/eu-west-1", "198.51.100.7"),
                                                 1500)));
-        var nodes = new NodeOps(cluster.store, cluster.log, group, cluster.clock);
+        var nodes = new NodeOps(cluster.store, cluster.log, group);
 
         assertThatThrownBy(() -> nodes.update(home.id(), home.meta().version(), manager(home)))
                 .hasMessageContaining(
@@ -86,7 +86,7 @@ class RolesTest {
                                 FileKind.SECRET, "f", Meta.NEW, "key", Map.of(), "", Bytes.empty()),
                         0));
         Node old = cluster.join(Specs.node("old"));
-        var nodes = new NodeOps(cluster.store, cluster.log, group, cluster.clock);
+        var nodes = new NodeOps(cluster.store, cluster.log, group);
         String text = "node old cannot become a manager: its beltd is older than the secrets";
 
         assertThatThrownBy(() -> nodes.update(old.id(), old.meta().version(), manager(old)))
@@ -117,7 +117,7 @@ class RolesTest {
         NodeId only = cluster.join(Specs.node("only")).id();
         cluster.propose(new Action.SetNodeSpec(only, manager(worker), Action.ANY_VERSION));
         group.add(only, "");
-        var nodes = new NodeOps(cluster.store, cluster.log, group, cluster.clock);
+        var nodes = new NodeOps(cluster.store, cluster.log, group);
 
         long seen = cluster.node(only).meta().version();
         assertThatThrownBy(() -> nodes.update(only, seen, worker.spec()))

@@ -68,7 +68,7 @@ public final class DaemonControl implements ClusterControl {
         this.membership = new RaftAdapter(role.raft(), role.self());
         this.services =
                 new ServiceOps(role.store(), role.raft(), PortAllocator::choose, role.clock());
-        this.nodes = new NodeOps(role.store(), role.raft(), membership, role.clock());
+        this.nodes = new NodeOps(role.store(), role.raft(), membership);
         this.cluster = new ClusterOps(role.store(), role.raft(), role.cas());
         this.tickets = new TicketOps(role.raft());
         this.claims = new ClaimOps(role.store(), role.raft());
