@@ -18,10 +18,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `belt scp` with several machines, which are one sshd here and so share their files; on `x4` nothing listens.
+@Tag("full")
 class CopyToManyIT {
     @TempDir private Path folder;
     private TestSshd sshd;

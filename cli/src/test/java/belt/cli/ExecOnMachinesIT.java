@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `belt exec SELECTOR`: six machines that are one sshd, `x7` where nothing listens.
+@Tag("full")
 class ExecOnMachinesIT {
     @TempDir private Path folder;
     private TestSshd sshd;

@@ -20,10 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Plays on a real sshd with a strict umask, `MaxSessions 1`, tcsh, `requiretty`, no SFTP, and `noexec` for temporary files.
+@Tag("full")
 class HardenedServerIT {
     private static final String BOOK =
             """

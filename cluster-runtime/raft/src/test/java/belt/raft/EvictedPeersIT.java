@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Evicted managers return after one manager has continued without them.
+@Tag("full")
 class EvictedPeersIT {
     private static final int ATTEMPTS = 20;
 

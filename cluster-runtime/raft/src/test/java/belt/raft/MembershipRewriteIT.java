@@ -8,9 +8,11 @@ import belt.store.StoreProblem;
 import belt.store.TxResult;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class MembershipRewriteIT {
     @TempDir Path directory;
 

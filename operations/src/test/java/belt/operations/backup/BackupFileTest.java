@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class BackupFileTest {
     @TempDir private Path folder;
 
     @Test
+    @Tag("full")
     void onlyThePassphraseOpensItAndChangesAreNoticed() throws Exception {
         Path file = folder.resolve("demo.backup");
         BackupFile.write(file, SUMMARY, STATE, FOLDER, PASSPHRASE);

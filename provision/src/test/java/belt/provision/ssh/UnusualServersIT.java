@@ -40,6 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The real sshd, sudo and shells, set up as their owners may have. None has SFTP, and every shell prints when it starts.
+@Tag("full")
 class UnusualServersIT {
     private static final Secret PASSWORD = Secret.of("s3cret");
     private static final String AWKWARD =

@@ -27,10 +27,12 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Providers that crash, hang or violate the protocol. Each is a shell script that answers correctly up to the fault.
+@Tag("full")
 class BrokenProvidersIT {
     private static final Limits SHORT =
             new Limits(

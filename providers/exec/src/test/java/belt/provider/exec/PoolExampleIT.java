@@ -29,10 +29,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The Python example passes the provider contract.
+@Tag("full")
 class PoolExampleIT extends MachineProviderContract {
     private static final Path EXAMPLE =
             Path.of("../../examples/provider-python").toAbsolutePath().normalize();

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Software inside a machine: an engine, systemd, and both versions of control groups.
+@Tag("full")
 class LocalEngineIT {
     private static final String BUSYBOX =
             """
