@@ -4,6 +4,7 @@ import belt.core.scale.Autoscale;
 import belt.model.Service;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
+import belt.store.SpecNetworks;
 import belt.store.View;
 
 /// How many tasks the managers' memory holds. With more, their heaps would fill, and leader after leader would stop for
@@ -25,19 +26,28 @@ public record TaskCapacity(long tasks) {
     void check(View view, Service service) {
         long nodes = view.nodes().size();
         long wanted = wanted(service.spec(), nodes);
-        long before = view.service(service.id()).map(each -> wanted(each.spec(), nodes)).orElse(0L);
-        if (wanted <= before) {
+        long before =
+                view.service(service.id())
+                        .map(each -> wanted(each.spec(), nodes) * weight(each.spec()))
+                        .orElse(0L);
+        long weight = weight(service.spec());
+        if (wanted <= before / weight) {
             return;
         }
         long others =
                 view.services().stream()
                         .filter(each -> !each.id().equals(service.id()))
-                        .mapToLong(each -> wanted(each.spec(), nodes))
+                        .mapToLong(each -> wanted(each.spec(), nodes) * weight(each.spec()))
                         .sum();
-        if (wanted > tasks - others) {
+        if (wanted > (tasks - others) / weight) {
             throw SwarmTexts.tooManyTasks(
-                    service.spec().name(), wanted, Math.max(0, tasks - others), tasks);
+                    service.spec().name(), wanted, Math.max(0, tasks - others) / weight, tasks);
         }
+    }
+
+    /// Addresses and endpoints take as much again.
+    private static long weight(ServiceSpec spec) {
+        return SpecNetworks.usesCluster(spec) || SpecNetworks.usesIngress(spec) ? 2 : 1;
     }
 
     /// A service that is scaled by its load counts with the most that it may get.
