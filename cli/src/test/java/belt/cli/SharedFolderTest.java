@@ -16,7 +16,6 @@ import belt.core.StopRequest;
 import belt.core.testkit.Ports;
 import belt.daemon.testkit.Await;
 import belt.operations.cluster.ClusterContext;
-import belt.operations.cluster.ClusterKeys;
 import belt.operations.invocation.CommandSession;
 import belt.operations.invocation.Connections;
 import belt.operations.invocation.Invocation;
@@ -339,28 +338,6 @@ class SharedFolderTest {
                 false,
                 List.of("test"),
                 connections);
-    }
-
-    @Test
-    void anEmptyFolderIsFilledWithAnAdminsCertificate() throws Exception {
-        create(owner, "w1");
-        admin("ada");
-        try (var connections = new Connections()) {
-            Invocation invocation = invocation("robot", connections);
-            ClusterContext context =
-                    ClusterContext.of(
-                            invocation,
-                            MirroredFolder.fill(
-                                    invocation, state("ada").resolve("certs"), "127.99.0.1"));
-
-            assertThat(recorded("robot")).containsExactly("node1", "w1");
-            assertThat(context.cluster().isPersonal()).isTrue();
-            try (var _ = ClusterLock.take(context, "test")) {
-                assertThat(ClusterKeys.of(context).sshPublicKey())
-                        .isEqualTo(
-                                Files.readString(state("owner").resolve("id_ed25519.pub")).strip());
-            }
-        }
     }
 
     @Test

@@ -1,33 +1,23 @@
 package belt.operations.mirror;
 
 import belt.client.ClusterClient;
-import belt.client.Credentials;
 import belt.client.mirror.MirrorParts;
 import belt.core.BeltException;
 import belt.core.Bytes;
-import belt.core.FileFailure;
 import belt.core.NaturalOrder;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.LentKeys;
-import belt.operations.cluster.Nodes;
-import belt.operations.invocation.Invocation;
 import belt.operations.state.ClusterConfig;
 import belt.operations.state.ClusterState;
 import belt.operations.state.StateProblem;
 import belt.operations.state.Workspace;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /// All that is mirrored of a cluster's folder at one moment, from which a folder can be made anew.
 public final class MirroredFolder {
-    private static final List<String> CERTIFICATE_FILES = List.of("ca.pem", "key.pem", "cert.pem");
-
     /// Before the keys of what was agreed, in a backup.
     private static final String AGREED = "agreed:";
 
@@ -41,53 +31,14 @@ public final class MirroredFolder {
         this.agreed = agreed;
     }
 
-    /// Fills an empty folder from the cluster, as a personal one: it gets the certificate, and borrows the cluster's keys when it needs them.
-    /// The cluster is put in use unless another one is.
-    ///
-    /// @param certificates a folder with `ca.pem`, `cert.pem` and `key.pem` of an operator with the role `admin`
-    /// @param manager the address of a manager, one that its certificate names
-    /// @return the cluster in the invocation's workspace
-    /// @throws BeltException.Conflict if the workspace has a cluster of that name
-    /// @throws BeltException.NotFound if the cluster has no mirror
-    public static ClusterState fill(Invocation invocation, Path certificates, String manager) {
-        var files = new LinkedHashMap<String, byte[]>();
-        try (var client =
-                ClusterClient.of(
-                        Credentials.read(certificates),
-                        manager,
-                        Nodes.apiPort(invocation),
-                        invocation.limits().timeout())) {
-            for (String file : CERTIFICATE_FILES) {
-                files.put(file, Files.readAllBytes(certificates.resolve(file)));
-            }
-            return fetch(client, Share.ADMIN)
-                    .write(
-                            invocation.workspace(),
-                            Share.ADMIN,
-                            files,
-                            invocation.environment().clock());
-        } catch (IOException e) {
-            throw new BeltException.OperationFailed(
-                    StateProblem.FILES,
-                    "the certificates in "
-                            + certificates
-                            + " cannot be read: "
-                            + FileFailure.reason(e),
-                    e);
-        }
-    }
-
     /// The mirror with the cluster's keys.
     ///
     /// @throws BeltException.NotFound if there is none
     public static MirroredFolder fetch(ClusterClient manager) {
-        return fetch(manager, Share.OWNER);
-    }
 
-    private static MirroredFolder fetch(ClusterClient manager, Share share) {
         MirrorParts parts;
         try {
-            parts = manager.mirror(share.classes(), 0);
+            parts = manager.mirror(Share.OWNER.classes(), 0);
         } catch (BeltException.NotFound e) {
             throw new BeltException.NotFound(
                     StateProblem.NO_MIRROR,

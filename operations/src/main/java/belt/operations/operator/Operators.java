@@ -87,17 +87,6 @@ public final class Operators {
 
     /// Makes a certificate, and for an admin an SSH key that the machines let in. The operator's earlier ones stay valid.
     public Made create(Operator operator, Duration validity) throws InterruptedException {
-        return create(operator, validity, operator.role() == OperatorRole.ADMIN);
-    }
-
-    /// The same for a program that borrows the cluster's SSH key when it logs in: no machine is touched.
-    public Made createWithoutSshKey(Operator operator, Duration validity)
-            throws InterruptedException {
-        return create(operator, validity, false);
-    }
-
-    private Made create(Operator operator, Duration validity, boolean withSshKey)
-            throws InterruptedException {
         checkName(operator.name());
         var folder = new OperatorFolder(context, operator.name());
         if (operator.role() != OperatorRole.ADMIN) {
@@ -105,32 +94,30 @@ public final class Operators {
             return new Made(folder.path(), folder.certificates());
         }
         Issued issued;
-        SshKeyPair key = withSshKey ? SshKeyPair.generate(operator.name()) : null;
+        SshKeyPair key = SshKeyPair.generate(operator.name());
         try (ClusterLock lock = ClusterLock.takeToPlan(context, "operator create")) {
             issued = issue(operator, validity);
             cluster.markShared();
-            if (key != null) {
-                var keys = new AdminKeys(cluster);
-                keys.add(
-                        AdminKeys.Key.of(
-                                serial(issued.certificate()),
-                                operator.name(),
-                                issued.certificate().getNotAfter().toInstant(),
-                                key.publicLine()));
-                lock.keysDelivered();
-                Map<String, BeltException> failed =
-                        new KeyDelivery(context)
-                                .deliver(running(keys.lacking(cluster.inventory().machines())));
-                if (!failed.isEmpty()) {
-                    context.out()
-                            .warn(
-                                    Risks.named(List.copyOf(failed.keySet()))
-                                            + ": the SSH key of "
-                                            + operator.name()
-                                            + " is not there ("
-                                            + failed.values().iterator().next().getMessage()
-                                            + "); the cluster's key is borrowed instead");
-                }
+            var keys = new AdminKeys(cluster);
+            keys.add(
+                    AdminKeys.Key.of(
+                            serial(issued.certificate()),
+                            operator.name(),
+                            issued.certificate().getNotAfter().toInstant(),
+                            key.publicLine()));
+            lock.keysDelivered();
+            Map<String, BeltException> failed =
+                    new KeyDelivery(context)
+                            .deliver(running(keys.lacking(cluster.inventory().machines())));
+            if (!failed.isEmpty()) {
+                context.out()
+                        .warn(
+                                Risks.named(List.copyOf(failed.keySet()))
+                                        + ": the SSH key of "
+                                        + operator.name()
+                                        + " is not there ("
+                                        + failed.values().iterator().next().getMessage()
+                                        + "); the cluster's key is borrowed instead");
             }
         }
         folder.writeForAdmin(

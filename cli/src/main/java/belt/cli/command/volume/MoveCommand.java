@@ -92,7 +92,13 @@ final class MoveCommand implements Command {
                 .guarded(() ->
                         Risks.accept(
                                 call.invocation(),
-                                "the data of volume " + volume.name() + " stays behind on " + old,
+                                "the data of volume "
+                                        + volume.name()
+                                        + " stays behind on "
+                                        + old
+                                        + VolumeMove.findLoss(List.of(volume))
+                                                .map(loss -> "; " + loss)
+                                                .orElse(""),
                                 Risk.DATA_LOSS))
                 .run(() -> {
                     new VolumeMover(ClusterContext.of(call.invocation(), call.cluster()))

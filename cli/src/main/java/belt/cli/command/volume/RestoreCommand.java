@@ -88,7 +88,12 @@ final class RestoreCommand implements Command {
                                 call.invocation(),
                                 "what was written to "
                                         + volume.name()
-                                        + " since the snapshot is lost",
+                                        + " since the snapshot is lost"
+                                        + VolumeMove.findLoss(List.of(volume))
+                                                .filter(_ ->
+                                                        !node.id().equals(volume.claim().nodeId()))
+                                                .map(loss -> "; " + loss)
+                                                .orElse(""),
                                 Risk.DATA_LOSS))
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
