@@ -7,6 +7,7 @@ import belt.agent.session.Connector;
 import belt.agent.session.ReconnectPauses;
 import belt.agent.session.Session;
 import belt.agent.session.SessionHost;
+import belt.agent.session.StandbyLinks;
 import belt.agent.task.Executor;
 import belt.agent.task.LocalNode;
 import belt.agent.task.RunningTask;
@@ -23,6 +24,7 @@ import belt.model.TaskState;
 import belt.model.TaskStatus;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -58,6 +60,7 @@ public final class Agent implements AutoCloseable {
     private final AgentState state;
     private final AgentListener listener;
     private final TaskTable tasks;
+    private final StandbyLinks standby;
     private final Session session;
     private final LogSubscriptions logs;
     private final FileRequests requests = new FileRequests(this::send);
@@ -87,9 +90,15 @@ public final class Agent implements AutoCloseable {
                                 : new MemoryFiles(state.files(), requests),
                         around.timer(),
                         around.clock());
+        // a generator is for one thread at a time
+        this.standby =
+                new StandbyLinks(
+                        around.connector(),
+                        around.timer(),
+                        new SplittableRandom(around.random().nextLong()));
         this.session =
                 new Session(
-                        around.connector(),
+                        standby,
                         around.timer(),
                         new Host(),
                         state.managers(),
@@ -128,6 +137,7 @@ public final class Agent implements AutoCloseable {
 
     /// Drops the session and reconnects, because the certificate or the description changed.
     public void reconnect(String why) {
+        standby.clear();
         session.reconnect(why);
     }
 
@@ -150,11 +160,13 @@ public final class Agent implements AutoCloseable {
     /// For good: nothing more arrives from the leader.
     public void endSession() {
         session.close();
+        standby.clear();
     }
 
     @Override
     public void close() {
         session.close();
+        standby.clear();
         logs.close();
         tasks.close();
     }
@@ -200,6 +212,7 @@ public final class Agent implements AutoCloseable {
         public void received(Message message) {
             switch (message) {
                 case Assignments news -> tasks.apply(news);
+                case Message.Standby wanted -> standby.keep(wanted);
                 case Message.RoleChange(var role) -> listener.roleWanted(role);
                 case Message.NetworkUpdate update -> listener.networks(update);
                 case Message.IngressTable table -> listener.ingress(table);
@@ -221,6 +234,7 @@ public final class Agent implements AutoCloseable {
         private void removed(String text) {
             LOG.warn("node was removed from the cluster: {}", text);
             session.close();
+            standby.clear();
             forgetTasks();
             listener.removed(text);
         }

@@ -700,4 +700,15 @@ public sealed interface Message {
     /// @param action `terminate`, `stop` or `hibernate`
     /// @param at when; null if the notice does not say
     record SpotNotice(String action, @Nullable Instant at) implements Message {}
+
+    // ---- large clusters ----
+
+    /// ↓ Asks for an idle stream to each of these managers, on which the next session can begin without a handshake.
+    ///
+    /// @param within each is opened at a random moment of this time
+    record Standby(List<ManagerAddress> managers, Duration within) implements Message {
+        public Standby {
+            managers = List.copyOf(managers);
+        }
+    }
 }

@@ -100,6 +100,7 @@ class MessageCodecTest {
                         "BlobDamaged",
                         "MeasureUsage",
                         "UsageReport",
-                        "SpotNotice");
+                        "SpotNotice",
+                        "Standby");
     }
 }

@@ -17,6 +17,9 @@ final class Cluster implements AutoCloseable {
     private static final Duration GONE = Duration.ofMinutes(5);
     private static final Duration QUIET = Duration.ofMillis(500);
 
+    /// So many nodes keep a stream to every manager.
+    private static final int STANDBY_NODES = 500;
+
     /// Managers run no tasks, so that only simulated nodes do.
     private static final String DRAIN = "drain";
 
@@ -189,7 +192,7 @@ final class Cluster implements AutoCloseable {
     void run(int tasks) throws IOException, InterruptedException, SimulationFailed {
         ManagerApi api = leader().api();
         String service = api.create(new SimulatedService("steady", tasks));
-        await("run", tasks, QUIET, () -> api.running(service));
+        await("tasks run", tasks, QUIET, () -> api.running(service));
     }
 
     /// Kills the leader, and starts it again once the cluster has recovered without it.
@@ -259,7 +262,7 @@ final class Cluster implements AutoCloseable {
                                 + seen
                                 + " of "
                                 + wanted
-                                + " tasks "
+                                + " "
                                 + what
                                 + "\n"
                                 + managers.getFirst().logTail());
@@ -268,8 +271,11 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    /// Waits until the log is idle, so that one deployment does not affect the measurement of the next.
+    /// Waits until the nodes have all their streams and the log is idle, so that one deployment does not affect the measurement of the next.
     void awaitQuiet() throws IOException, InterruptedException, SimulationFailed {
+        if (nodes.size() >= STANDBY_NODES) {
+            await("streams open", (long) nodes.size() * managers.size(), QUIET, nodes::streams);
+        }
         Deadline deadline = Deadline.in(GONE);
         long last = -1;
         for (long now = leader().api().log().bytes();

@@ -37,9 +37,12 @@ final class Deployments {
                         tasks,
                         () -> {
                             api.remove(service.name());
-                            cluster.await("left, negated", 0, SELDOM, () -> -api.tasks(""));
+                            cluster.await("tasks left, negated", 0, SELDOM, () -> -api.tasks(""));
                             cluster.await(
-                                    "on nodes, negated", 0, SELDOM, () -> -cluster.nodes().tasks());
+                                    "tasks on nodes, negated",
+                                    0,
+                                    SELDOM,
+                                    () -> -cluster.nodes().tasks());
                         });
         return new Deployment(start, update, removal);
     }
@@ -52,8 +55,8 @@ final class Deployments {
         request.send();
         // the leader is asked only once the nodes have started all: asking costs the CPU that is
         // being measured
-        cluster.await("start", started, OFTEN, () -> cluster.nodes().started() - before);
-        cluster.await("run", running, OFTEN, () -> api.tasks("running"));
+        cluster.await("tasks start", started, OFTEN, () -> cluster.nodes().started() - before);
+        cluster.await("tasks run", running, OFTEN, () -> api.tasks("running"));
     }
 
     private Phase measure(int tasks, Step step)

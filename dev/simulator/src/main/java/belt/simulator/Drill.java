@@ -31,6 +31,7 @@ final class Drill {
 
     void run(int tasks, Bounds bounds) throws IOException, InterruptedException, SimulationFailed {
         SimulatedNodes nodes = cluster.nodes();
+        cluster.awaitQuiet();
         long began = System.nanoTime();
         String service = cluster.leader().api().create(new SimulatedService("drill", tasks));
 
@@ -67,7 +68,7 @@ final class Drill {
         nodes.revive();
         cluster.await("nodes back", nodes.size(), INTERVAL, nodes::connected);
         cluster.await(
-                "too many run, negated",
+                "tasks too many run, negated",
                 -tasks,
                 INTERVAL,
                 () -> -cluster.leader().api().tasks("running"));
@@ -86,7 +87,7 @@ final class Drill {
     private ManagerProcess leaderAfter(long started)
             throws IOException, InterruptedException, SimulationFailed {
         cluster.await(
-                "start",
+                "tasks start",
                 started,
                 INTERVAL,
                 () -> findWriting(cluster.managers()).isPresent() ? cluster.nodes().started() : 0);
@@ -137,7 +138,7 @@ final class Drill {
     private void awaitWhole(String service, int tasks, String what, long began)
             throws IOException, InterruptedException, SimulationFailed {
         cluster.await(
-                "run",
+                "tasks run",
                 tasks,
                 INTERVAL.multipliedBy(5),
                 () -> {

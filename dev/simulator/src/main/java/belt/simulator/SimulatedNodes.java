@@ -4,6 +4,9 @@ import belt.agent.Agent;
 import belt.agent.AgentListener;
 import belt.agent.AgentState;
 import belt.agent.StreamConnector;
+import belt.agent.session.Connector;
+import belt.agent.session.Link;
+import belt.agent.session.LinkListener;
 import belt.agent.task.LocalNode;
 import belt.api.Message;
 import belt.core.Secret;
@@ -62,6 +65,7 @@ final class SimulatedNodes implements AutoCloseable {
     private final AtomicLong endpoints = new AtomicLong();
     private volatile List<String> features = List.of();
     private final AtomicLong sessions = new AtomicLong();
+    private final AtomicLong streams = new AtomicLong();
     private final Queue<CertificateRequest> requests = new ArrayDeque<>();
 
     /// Makes the keys of the nodes that are to join, as each real node does on a machine of its own.
@@ -178,7 +182,9 @@ final class SimulatedNodes implements AutoCloseable {
                                     }
                                 },
                                 new Agent.Surroundings(
-                                        new StreamConnector(client, joined::identity, clock),
+                                        counted(
+                                                new StreamConnector(
+                                                        client, joined::identity, clock)),
                                         timer,
                                         clock,
                                         new SplittableRandom(hostname.hashCode())));
@@ -189,6 +195,39 @@ final class SimulatedNodes implements AutoCloseable {
                     hostname + " got no session within " + SESSION.toSeconds() + " s");
         }
         return node.id();
+    }
+
+    private Connector counted(Connector connector) {
+        return (manager, timeout, listener) ->
+                connector.connect(
+                        manager,
+                        timeout,
+                        new LinkListener() {
+                            private volatile boolean open;
+
+                            @Override
+                            public void opened(Link link) {
+                                open = true;
+                                streams.incrementAndGet();
+                                listener.opened(link);
+                            }
+
+                            @Override
+                            public void received(Message message) {
+                                listener.received(message);
+                            }
+
+                            @Override
+                            public void closed(String why) {
+                                streams.addAndGet(open ? -1 : 0);
+                                listener.closed(why);
+                            }
+                        });
+    }
+
+    /// How many streams to managers are open, idle ones included.
+    long streams() {
+        return streams.get();
     }
 
     private void boot(NodeId node) {

@@ -42,7 +42,8 @@ final class Soak {
                 cluster.nodes().revive();
                 cluster.awaitQuiet();
                 api.update(next.scaled(tasks / 2));
-                cluster.await("run, negated", -(tasks / 2), INTERVAL, () -> -api.tasks("running"));
+                cluster.await(
+                        "tasks run, negated", -(tasks / 2), INTERVAL, () -> -api.tasks("running"));
                 deployments.start(0, tasks, () -> api.update(next));
                 cluster.awaitQuiet();
                 Deadline.in(options.idle()).pause(options.idle());

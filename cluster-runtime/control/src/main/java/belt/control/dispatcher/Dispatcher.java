@@ -59,6 +59,7 @@ public final class Dispatcher implements AutoCloseable {
     private final LogBroker logs;
     private final FileDispatcher files;
     private final CertificateFeed certificates;
+    private final StandbyOrders standby;
     private final Map<NodeId, Session> sessions = new HashMap<>();
     private final NewsQueue news = new NewsQueue(System.nanoTime());
     private final ConcurrentLinkedQueue<Event> inbox = new ConcurrentLinkedQueue<>();
@@ -88,6 +89,7 @@ public final class Dispatcher implements AutoCloseable {
         this.drain = new DrainGate(networks, settings.linger());
         this.files = new FileDispatcher(store);
         this.certificates = new CertificateFeed(store);
+        this.standby = new StandbyOrders(store, managers);
         this.watch = store.watch(_ -> {});
         this.heartbeatReply = new Message.HeartbeatReply(heartbeat());
         this.thread = Thread.ofPlatform().name("dispatcher").daemon(true).unstarted(this::loop);
@@ -242,6 +244,7 @@ public final class Dispatcher implements AutoCloseable {
         if (managersChanged) {
             var list = new Message.Managers(managers.managers());
             sessions.values().forEach(session -> session.link.send(list));
+            standby.managersChanged(sessions.values());
         }
     }
 
@@ -418,6 +421,7 @@ public final class Dispatcher implements AutoCloseable {
             ingress.greet(session);
         }
         logs.connected(link);
+        standby.greet(session, sessions.values());
     }
 
     private List<String> revokedOperators() {
