@@ -99,7 +99,10 @@ final class GroupChanges {
 
     void run(GroupStep step) throws InterruptedException {
         switch (step.kind()) {
-            case LABEL -> label(step.group(), step.names());
+            case LABEL -> {
+                label(step.group(), step.names());
+                loadHello(step.names());
+            }
             case ADD -> add(step.group(), step.names());
             case REMOVE_DEAD -> remove(mark(step.names(), DEAD));
             case REMOVE_IDLE -> remove(mark(step.names(), IDLE));

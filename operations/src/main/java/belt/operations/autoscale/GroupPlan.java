@@ -79,7 +79,11 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
         private void removeDead() {
             present.that(each -> each.state() == Member.State.DEAD && !each.keptFor().isEmpty())
                     .forEach(each ->
-                            held.add(each.name() + " is dead, and stays: " + each.keptFor()));
+                            held.add(
+                                    each.name()
+                                            + " is dead, and stays: "
+                                            + each.keptFor()
+                                            + "; belt rm removes it"));
             List<String> dead = names(present.that(each -> each.mayGo(Member.State.DEAD)));
             int allowed =
                     Math.clamp(

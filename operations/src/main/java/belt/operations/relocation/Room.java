@@ -218,7 +218,10 @@ public final class Room {
                                 .filter(claim -> claim.nodeId().equals(node.id()))
                                 .map(claim -> "volume " + claim.volume()),
                         Stream.concat(
-                                        tasks.started(node.id()).stream().flatMap(Room::mounts),
+                                        tasks.started(node.id()).stream()
+                                                .filter(task ->
+                                                        services.containsKey(task.serviceId()))
+                                                .flatMap(Room::mounts),
                                         resting)
                                 .map(LocalMount::text))
                 .findFirst();

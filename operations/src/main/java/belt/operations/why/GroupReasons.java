@@ -65,7 +65,7 @@ record GroupReasons(GroupRules rules, GroupStatus status, Instant now) {
                 .flatMap(group ->
                         (of(group).isEmpty()
                                         ? List.of(
-                                                "has not found that a new machine would take the task")
+                                                "has not found so far that a new machine would take the task")
                                         : of(group))
                                 .stream().map(line -> named(group, line)))
                 .toList();
@@ -80,7 +80,7 @@ record GroupReasons(GroupRules rules, GroupStatus status, Instant now) {
                                         ? List.of(
                                                 "a node is replaced when it is down for "
                                                         + Durations.text(rules.down())
-                                                        + ", unless it is drained or paused")
+                                                        + ", or at once if its machine is stopped or gone; not if it is drained or paused")
                                         : of(group))
                                 .stream().map(line -> named(group, line)))
                 .toList();

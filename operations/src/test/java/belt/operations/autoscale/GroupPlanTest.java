@@ -86,11 +86,11 @@ class GroupPlanTest {
                         2,
                         0,
                         member(1, SET_ASIDE),
-                        new Member("w2", "id", DEAD, "it holds volume data"));
+                        new Member("w2", "id", DEAD, "it holds volume data; belt rm removes it"));
 
         assertThat(steps(plan)).containsExactly("adds w[3:4]: it has 0 of at least 2");
         assertThat(plan.held().get("w[1:9]"))
-                .containsExactly("w2 is dead, and stays: it holds volume data");
+                .containsExactly("w2 is dead, and stays: it holds volume data; belt rm removes it");
     }
 
     @Test

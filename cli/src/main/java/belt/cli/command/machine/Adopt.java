@@ -21,6 +21,7 @@ import belt.operations.mirror.FolderRefresh;
 import belt.operations.mirror.ManagerLogin;
 import belt.operations.mirror.MirroredFolder;
 import belt.operations.plan.PlannedChange;
+import belt.operations.ssh.AdminKeys;
 import belt.operations.ssh.ClusterSsh;
 import belt.operations.state.ClusterState;
 import belt.operations.state.Workspace;
@@ -147,6 +148,11 @@ final class Adopt implements Command {
                     new ClusterKeys(cluster, call.io().clock())
                             .ensureClientCertificate(System.getProperty("user.name", "operator"));
                     FolderRefresh.run(call.invocation(), cluster); // a backup may be old
+                    if (cluster.read(AdminKeys.KEYS).isPresent()) {
+                        call.out()
+                                .warn(
+                                        "this is an owner's folder, whose keys cannot be revoked; an admin asks for a new folder of their own with belt operator create");
+                    }
                     call.out().list(MachineTable.view(cluster), cluster.inventory().machines());
                     call.out()
                             .next(

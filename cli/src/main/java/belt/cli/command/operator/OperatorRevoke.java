@@ -71,6 +71,13 @@ final class OperatorRevoke implements Command {
                                         : "revoke " + Words.count(valid.size(), "certificate")))
                 .run(() -> {
                     operators.revoke(valid);
+                    if (valid.stream().anyMatch(each -> each.role().equals("admin"))) {
+                        call.out()
+                                .warn(
+                                        "a backup that "
+                                                + name
+                                                + " has made, or a folder from belt adopt, holds the cluster's own keys, and those still work");
+                    }
                     call.out().result(Result.of("operator", name, "revoked"), name);
                 });
     }

@@ -1,6 +1,7 @@
 package belt.http.swarm.monitor;
 
 import belt.core.Deadline;
+import belt.core.group.GroupLabels;
 import belt.http.swarm.node.InfoApi;
 import belt.http.swarm.node.LocalNode;
 import belt.store.Change;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// lock.
 public final class EventLog implements Runnable {
     private static final int KEPT = 1_000;
+    private static final int KEPT_DECISIONS = 200;
 
     /// An event is stamped up to this much after it happened.
     static final Duration PERIOD = Duration.ofMillis(250);
@@ -85,10 +88,22 @@ public final class EventLog implements Runnable {
             ClusterEvent.of(change, view, leading)
                     .ifPresent(event -> entries.add(new Entry(clock.instant(), event)));
             if (entries.size() > KEPT) {
-                entries.remove();
+                dropOldest();
             }
         }
         return entries.size();
+    }
+
+    /// A decision about thousands of nodes outlasts their events.
+    private void dropOldest() {
+        Iterator<Entry> oldest = entries.iterator();
+        for (int i = 0; i < KEPT_DECISIONS; i++) {
+            if (!oldest.next().event().type().equals(GroupLabels.EVENT)) {
+                oldest.remove();
+                return;
+            }
+        }
+        entries.remove();
     }
 
     /// All events up to the state of the view, the oldest first.
