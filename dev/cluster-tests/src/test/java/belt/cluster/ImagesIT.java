@@ -103,6 +103,7 @@ class ImagesIT extends SharedCluster {
                 .matches("belt.internal/shop_web:\\w+@sha256:\\w{64}");
         anUnchangedSourceBuildsAndRestartsNothing();
         aChangedFileSendsOnlyItsLayer();
+        assertThat(log("node1")).doesNotContain("read through the engine's API");
         aFailingBuildShowsItsLastLines();
         aWorkerBuildsIfItIsLabelled();
         imagesArePushed();
@@ -236,6 +237,7 @@ class ImagesIT extends SharedCluster {
         assertThat(log("node1")).contains("it is unused, and the disk is");
 
         assertThat(sh.fails(1, "belt image push --archive tool.tar.gz tool:4")).contains("is full");
-        sh.ok("belt docker service rollback -q shop_web"); assertEveryTaskHas("1");
+        sh.ok("belt docker service rollback -q shop_web");
+        assertEveryTaskHas("1");
     }
 }

@@ -163,6 +163,12 @@ public final class NodeImages {
         if (store.find(id).isPresent()) {
             return id;
         }
+        try {
+            new EngineLayers(engine.images().folder()).copy(id, store.blobs());
+            return store.add(id).summary().digest();
+        } catch (IOException e) {
+            LOG.info("image {} is read through the engine's API: {}", id, e.toString());
+        }
         var files = new HashMap<>(savedLayers);
         String digest =
                 engine.images()
