@@ -66,7 +66,7 @@ final class Training {
                     List.of("service", "ls"),
                     List.of("up", "--plan", "belt.yaml"));
 
-    /// The same machine as a {@link TrainingManager}.
+    /// A machine that is a {@link TrainingManager}.
     private static final List<List<String>> WITH_MANAGER =
             List.of(
                     List.of("node", "ls"),
@@ -103,6 +103,7 @@ final class Training {
             """;
 
     private static final Duration LIMIT = Duration.ofSeconds(2);
+    private static final Duration MANAGER_LIMIT = Duration.ofSeconds(20);
 
     private Training() {}
 
@@ -113,7 +114,7 @@ final class Training {
             try {
                 String kind = args.length > 0 ? args[0] : "";
                 if (kind.equals("journey")) {
-                    JOURNEY.forEach(words -> limited(words, io(directory, Terminals.NONE)));
+                    JOURNEY.forEach(words -> limited(words, io(directory, Terminals.NONE), LIMIT));
                     withManager(directory);
                 } else if (kind.equals("records")) {
                     records(directory);
@@ -134,13 +135,22 @@ final class Training {
 
     private static void withManager(Path directory) throws IOException {
         Files.writeString(directory.resolve("compose.yaml"), COMPOSE);
+        Files.writeString(
+                directory.resolve(".belt/demo/machines.jsonl"),
+                MACHINE.replace("digitalocean", "generic")
+                        .replace("10.0.0.1", "127.0.0.1")
+                        .replace(":22,", ":1,"));
         try (var manager = new TrainingManager(Workspace.find(directory).require("demo"))) {
             Io io =
                     io(
                             directory,
                             Terminals.NONE,
                             Map.of("BELT_API_PORT", Integer.toString(manager.port())));
-            WITH_MANAGER.forEach(words -> limited(words, io));
+            WITH_MANAGER.forEach(words -> limited(words, io, MANAGER_LIMIT));
+            if (!manager.wasAsked()) {
+                throw new IOException(
+                        "no command has reached the manager: the cache would lack TLS");
+            }
         }
     }
 
@@ -159,10 +169,10 @@ final class Training {
     }
 
     /// Runs a command and interrupts it, as Ctrl-C would, where it waits for a machine that never answers.
-    private static void limited(List<String> words, Io io) {
+    private static void limited(List<String> words, Io io, Duration limit) {
         var runner = Thread.ofPlatform().start(() -> Belt.run(words.toArray(String[]::new), io));
         try {
-            if (!runner.join(LIMIT)) {
+            if (!runner.join(limit)) {
                 runner.interrupt();
                 runner.join(LIMIT);
             }

@@ -1,18 +1,21 @@
 package belt.cli;
 
-import belt.client.Credentials;
 import belt.operations.cluster.ClusterKeys;
 import belt.operations.state.ClusterState;
+import belt.pki.Credentials;
 import belt.pki.OperatorCa;
 import belt.pki.Pem;
+import belt.pki.tls.ApiClientCheck;
+import belt.pki.tls.CheckingTrustManager;
+import belt.pki.tls.CurrentIdentity;
+import belt.pki.tls.CurrentKeyManager;
+import belt.pki.tls.TlsContexts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.KeyPair;
 import java.time.InstantSource;
 import java.util.List;
@@ -26,21 +29,26 @@ final class TrainingManager implements AutoCloseable {
                     "GET \\S*/(nodes|services|tasks|networks|secrets|configs|images|claims)(\\?\\S*)? .*");
 
     private final SSLServerSocket server;
+    private volatile boolean asked;
 
     /// @param cluster gets an operator CA
     TrainingManager(ClusterState cluster) throws IOException {
         OperatorCa ca = new ClusterKeys(cluster, InstantSource.system()).operatorCa();
         KeyPair keys = OperatorCa.newKeyPair();
-        Path folder = Files.createDirectories(cluster.folder().resolve("training"));
-        Files.writeString(folder.resolve("ca.pem"), ca.rootPem());
-        Files.writeString(
-                folder.resolve("cert.pem"),
-                ca.server(keys.getPublic(), "node1", List.of("127.0.0.1")).pem());
-        Files.writeString(folder.resolve("key.pem"), Pem.of(keys.getPrivate()).reveal());
+        var credentials =
+                Credentials.of(
+                        ca.server(keys.getPublic(), "node1", List.of("127.0.0.1")).pem(),
+                        Pem.of(keys.getPrivate()));
+        var clients =
+                new ApiClientCheck(
+                        Pem.certificates(ca.rootPem()),
+                        new CurrentIdentity(),
+                        InstantSource.system());
         server =
                 (SSLServerSocket)
-                        Credentials.read(folder)
-                                .context()
+                        TlsContexts.of(
+                                        new CurrentKeyManager(() -> credentials),
+                                        new CheckingTrustManager(clients))
                                 .getServerSocketFactory()
                                 .createServerSocket(0, 0, InetAddress.getLoopbackAddress());
         server.setNeedClientAuth(true);
@@ -49,6 +57,10 @@ final class TrainingManager implements AutoCloseable {
 
     int port() {
         return server.getLocalPort();
+    }
+
+    boolean wasAsked() {
+        return asked;
     }
 
     private void accept() {
@@ -62,7 +74,7 @@ final class TrainingManager implements AutoCloseable {
         }
     }
 
-    private static void serve(Socket socket) {
+    private void serve(Socket socket) {
         try (socket) {
             var lines =
                     new BufferedReader(
@@ -71,6 +83,7 @@ final class TrainingManager implements AutoCloseable {
                 for (String header = request; header != null && !header.isEmpty(); ) {
                     header = lines.readLine();
                 }
+                asked = true;
                 String body = LISTS.matcher(request).matches() ? "[]" : "{}";
                 socket.getOutputStream()
                         .write(

@@ -43,9 +43,11 @@ class StoredTasksTest {
                                                 Samples.nodeId(random.nextInt(4)))
                                         : before.withStatus(
                                                 TaskStatus.of(
-                                                        TaskState.values()[
-                                                                random.nextInt(
-                                                                        TaskState.values().length)],
+                                                        List.of(TaskState.values())
+                                                                .get(
+                                                                        random.nextInt(
+                                                                                TaskState.values()
+                                                                                        .length)),
                                                         Samples.NOON),
                                                 before.meta());
                 assertThat(tasks.put(after)).isEqualTo(model.put(after.id(), after));

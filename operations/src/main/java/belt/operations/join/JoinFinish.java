@@ -178,10 +178,12 @@ public final class JoinFinish implements Finish {
             return;
         }
         Predicate<String> isIn =
-                name ->
-                        nodes.get(name) instanceof NodeSummary node
-                                && node.ready()
-                                && (role == JoinRole.WORKER || node.manager());
+                name -> {
+                    NodeSummary node = nodes.get(name);
+                    return node != null
+                            && node.ready()
+                            && (role == JoinRole.WORKER || node.manager());
+                };
         List<Machine> joined =
                 left.values().stream()
                         .filter(machine ->

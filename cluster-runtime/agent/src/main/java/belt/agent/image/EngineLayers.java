@@ -58,6 +58,7 @@ record EngineLayers(Path root) {
         }
     }
 
+    @SuppressWarnings("JdkObsolete") // SequenceInputStream takes nothing else
     private String copyLayer(Path record, Blobs blobs) throws IOException {
         Path files =
                 root.resolve("overlay2")
