@@ -269,6 +269,10 @@ public final class Out implements Reporter {
         list(view, unsorted, 0);
     }
 
+    boolean isClosed() {
+        return io.out().checkError();
+    }
+
     boolean isJson() {
         return !style.quiet() && style.format().equals("json");
     }

@@ -30,6 +30,11 @@ public final class Pages<T> {
         begun = true;
     }
 
+    /// Whether the reader has gone, as `head` does.
+    public boolean isClosed() {
+        return out.isClosed();
+    }
+
     public void end() {
         if (!begun) {
             print(List.of());

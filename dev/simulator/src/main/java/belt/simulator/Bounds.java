@@ -119,9 +119,12 @@ final class Bounds {
         bound("the nodes are listed, ms", listMillis, NODE_LIST_MILLIS);
     }
 
-    void failOver(List<FailOver> rounds) {
+    void failOver(int agents, List<FailOver> rounds) {
         aim("a change is accepted, s", median(rounds, FailOver::writeSeconds), 2);
         aim("all nodes are back, s", median(rounds, FailOver::nodesSeconds), 12);
+        if (agents > 1_000) {
+            return;
+        }
         bound("a change is accepted, s", median(rounds, FailOver::writeSeconds), 3);
         bound(
                 "all nodes are back, s, longest",

@@ -164,7 +164,7 @@ public final class Simulator {
             rounds.add(cluster.failOver());
             out.println(rounds.getLast());
         }
-        bounds.failOver(rounds);
+        bounds.failOver(options.agents(), rounds);
     }
 
     private void measureJoining(Cluster cluster)

@@ -109,7 +109,7 @@ public final class TaskTable {
                         .sorted(Comparator.comparing(ServiceSummary::name, NaturalOrder.INSTANCE))
                         .toList()) {
             own.put("service", List.of(service.id()));
-            for (long first = 0; first >= 0; ) {
+            for (long first = 0; first >= 0 && !pages.isClosed(); ) {
                 first = page(service, own, first, names, pages);
             }
         }

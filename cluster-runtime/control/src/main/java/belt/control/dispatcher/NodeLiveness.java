@@ -250,7 +250,8 @@ final class NodeLiveness {
 
     private boolean isSilent(Node node, long grace, long nowNanos) {
         long silence = silence(node.id(), nowNanos);
-        return silence > restarts.nanos(node, longestPeriod.toNanos(), nowNanos) && silence > allowed(node, grace, nowNanos);
+        return silence > restarts.nanos(node, longestPeriod.toNanos(), nowNanos)
+                && silence > allowed(node, grace, nowNanos);
     }
 
     private long silence(NodeId id, long nowNanos) {
