@@ -79,7 +79,8 @@ class BrokenAnswerTest {
             node.awaitClosed();
             assertThat(client.nodes()).isEmpty();
             assertThat(node.requests())
-                    .containsExactly("GET /nodes", "DELETE /nodes/n1", "GET /nodes");
+                    .containsExactly(
+                            "GET /nodes?compact=1", "DELETE /nodes/n1", "GET /nodes?compact=1");
         }
     }
 
