@@ -86,7 +86,7 @@ class GroupPlanTest {
                         2,
                         0,
                         member(1, SET_ASIDE),
-                        new Member("w2", "id", DEAD, "it holds volume data; belt rm removes it"));
+                        new Member("w2", "id", DEAD, "it holds volume data"));
 
         assertThat(steps(plan)).containsExactly("adds w[3:4]: it has 0 of at least 2");
         assertThat(plan.held().get("w[1:9]"))
