@@ -85,10 +85,17 @@ final class CrashedState {
 
     /// The position behind the last byte that is not preallocated space.
     static int usedBytes(Path file) throws IOException {
+        // entry by entry, since a checksum may end with a zero
         byte[] bytes = Files.readAllBytes(file);
-        int end = bytes.length;
-        while (end > 0 && bytes[end - 1] == 0) {
-            end--;
+        int end = "RaftLog1".length();
+        while (end < bytes.length && bytes[end] != 0) {
+            int length = 0;
+            int shift = 0;
+            do {
+                length |= (bytes[end] & 0x7f) << shift;
+                shift += 7;
+            } while (bytes[end++] < 0);
+            end += length + Integer.BYTES;
         }
         return end;
     }
