@@ -22,11 +22,11 @@ import org.apache.http.impl.conn.PoolingHttpClientConnectionManager;
 
 /// HTTP settings for DigitalOcean: time-outs, connections, and rate limits (vendor's page "Rate limit": 5,000 calls in
 /// any hour and 250 in any minute per token; keys may be listed ten times a minute). Its timers start when a call
-/// arrives, belt's when it leaves: belt's windows are a little longer.
+/// arrives, belt's with the answer; belt's windows are a little longer, for calls that got none.
 final class Http {
     private static final Window HOUR = new Window(Duration.ofSeconds(3_605), 5_000);
-    private static final Window MINUTE = new Window(Duration.ofSeconds(61), 250);
-    private static final Window KEY_LISTS = new Window(Duration.ofSeconds(61), 10);
+    private static final Window MINUTE = new Window(Duration.ofMillis(60_250), 250);
+    private static final Window KEY_LISTS = new Window(Duration.ofMillis(60_250), 10);
 
     /// Longer than the longest window, so that a call only fails if something is wrong.
     private static final Duration TIMEOUT = Duration.ofMinutes(75);

@@ -6,6 +6,7 @@ import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Locale;
 import org.apache.http.Header;
@@ -61,11 +62,13 @@ final class LimitedHttp extends CloseableHttpClient {
                 request.getRequestLine().getMethod().equals("GET") && uri.getPath().equals(KEYS);
         try {
             for (int refusals = 0; ; refusals++) {
-                if (listsKeys) {
-                    keyLists.take();
-                }
-                calls.take();
+                Instant listed = listsKeys ? keyLists.take() : null;
+                Instant taken = calls.take();
                 CloseableHttpResponse response = inner.execute(sent(request, uri), context);
+                calls.answered(taken);
+                if (listed != null) {
+                    keyLists.answered(listed);
+                }
                 learn(response);
                 if (response.getStatusLine().getStatusCode() == 407) {
                     response.close();

@@ -64,12 +64,14 @@ public final class AccountLimiter {
 
     /// Waits until a call may be made, and counts it.
     ///
+    /// @return from when it counts, for {@link #answered}
     /// @throws BeltException.Unreachable `provider.rate-limited` after the time-out
-    public void take() throws InterruptedException {
+    public Instant take() throws InterruptedException {
         turn.lockInterruptibly();
         try {
             Duration waited = Duration.ZERO;
-            Duration wait = attempt();
+            Instant now = around.clock().instant();
+            Duration wait = attempt(now);
             while (wait.isPositive()) {
                 if (waited.plus(wait).compareTo(patience) > 0) {
                     throw tooLong(wait);
@@ -77,11 +79,21 @@ public final class AccountLimiter {
                 Duration piece = wait.compareTo(PIECE) > 0 ? PIECE : wait;
                 around.waiting().pause(piece, "rate limit of " + who);
                 waited = waited.plus(piece);
-                wait = attempt();
+                now = around.clock().instant();
+                wait = attempt(now);
             }
+            return now;
         } finally {
             turn.unlock();
         }
+    }
+
+    /// Lets a call count from now on. The provider counts from its arrival, which on a busy machine or a slow line is
+    /// seconds after it left, but never after its answer.
+    ///
+    /// @param taken what {@link #take} returned
+    public void answered(Instant taken) throws InterruptedException {
+        file.change(counts -> counts.postpone(taken, around.clock().instant()));
     }
 
     /// Records a response's information about the longest window.
@@ -105,8 +117,7 @@ public final class AccountLimiter {
     }
 
     /// How long a call would have to wait now; zero if it was counted.
-    private Duration attempt() throws InterruptedException {
-        Instant now = around.clock().instant();
+    private Duration attempt(Instant now) throws InterruptedException {
         var wait = new Duration[] {Duration.ZERO};
         file.change(counts -> {
             wait[0] = wait(counts, now);

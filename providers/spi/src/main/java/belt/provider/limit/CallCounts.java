@@ -64,6 +64,23 @@ final class CallCounts {
         return this;
     }
 
+    /// Makes the call of that moment the newest, if it is still in the ring.
+    CallCounts postpone(Instant made, Instant now) {
+        int count = bytes.getInt(16);
+        int nth = 1;
+        while (nth <= count && call(nth) != made.toEpochMilli()) {
+            nth++;
+        }
+        if (nth <= count) {
+            for (; nth > 1; nth--) {
+                bytes.putLong(position(nth), call(nth - 1));
+            }
+            bytes.putLong(position(1), now.toEpochMilli());
+            changed = true;
+        }
+        return this;
+    }
+
     CallCounts heldUntil(Instant until) {
         if (until.toEpochMilli() > bytes.getLong(32)) {
             bytes.putLong(32, until.toEpochMilli());
@@ -117,7 +134,10 @@ final class CallCounts {
     }
 
     private long call(int nthNewest) {
-        int index = Math.floorMod(bytes.getInt(12) - (nthNewest - 1), slots);
-        return bytes.getLong(HEAD + index * Long.BYTES);
+        return bytes.getLong(position(nthNewest));
+    }
+
+    private int position(int nthNewest) {
+        return HEAD + Math.floorMod(bytes.getInt(12) - (nthNewest - 1), slots) * Long.BYTES;
     }
 }

@@ -15,8 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -148,5 +150,29 @@ class AccountLimiterTest {
         }
         assertThat(times).hasSize(40);
         assertThat(clock.waited()).isBetween(Duration.ofMinutes(3), Duration.ofMinutes(8));
+    }
+
+    @Test
+    void keepsToTheWindowsHoweverLateCallsArrive() throws InterruptedException {
+        var limiter = limiter("t");
+        var random = new Random(30);
+        var arrivals = new ArrayList<Instant>();
+        while (arrivals.size() < 250) {
+            var underWay = new ArrayList<Instant>();
+            for (int i = 0; i < 5; i++) {
+                underWay.add(limiter.take());
+                clock.advance(Duration.ofMillis(random.nextInt(3)));
+            }
+            Collections.shuffle(underWay, random);
+            for (Instant taken : underWay) {
+                clock.advance(Duration.ofMillis(random.nextInt(2_000)));
+                arrivals.add(clock.instant());
+                limiter.answered(taken);
+            }
+        }
+        assertKept(arrivals, MINUTE);
+        assertKept(arrivals, HOUR);
+        assertThat(Duration.between(arrivals.getFirst(), arrivals.getLast()))
+                .isLessThan(Duration.ofMinutes(127));
     }
 }
