@@ -230,6 +230,17 @@ class SharedFolderTest {
     }
 
     @Test
+    void aListThatNoManagerConfirmsSaysSo() throws Exception {
+        BeltRun ada = admin("ada");
+        ada.belt(0, "ls");
+        assertThat(ada.err).isEmpty();
+
+        ada.env.put("BELT_API_PORT", Integer.toString(Ports.free()));
+        ada.belt(0, "ls");
+        assertThat(ada.err).contains("may lack what other operators did: belt ls --refresh");
+    }
+
+    @Test
     void aFolderThatIsNotSharedAsksNobodyToRead() throws Exception {
         create(owner, "w1");
         try (var manager = new ServerSocket(0, 5, InetAddress.getByName("127.99.0.1"))) {

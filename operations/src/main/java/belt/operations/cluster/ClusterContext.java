@@ -74,7 +74,9 @@ public final class ClusterContext implements Invocation {
 
     /// The cluster in use. Where there is none at all, the cluster `default` is made, with what a `.belt.yaml` of belt 2016
     /// says or with the provider `local`; one line on stderr says so.
-    public static ClusterContext currentOrDefault(Invocation invocation) {
+    ///
+    /// @param provider whether the command names a provider of its own
+    public static ClusterContext currentOrDefault(Invocation invocation, boolean provider) {
         Workspace workspace = invocation.workspace();
         Optional<String> named = invocation.selection().cluster().or(workspace::active);
         if (named.isPresent()) {
@@ -89,9 +91,9 @@ public final class ClusterContext implements Invocation {
         invocation
                 .out()
                 .say(
-                        "no cluster is in use: using the provider "
-                                + config.driver()
-                                + " and the cluster "
+                        "no cluster is in use: using "
+                                + (provider ? "" : "the provider " + config.driver() + " and ")
+                                + "the cluster "
                                 + Workspace.DEFAULT_CLUSTER);
         ClusterContext made =
                 begin(invocation, Workspace.DEFAULT_CLUSTER, config.driver(), config.options());

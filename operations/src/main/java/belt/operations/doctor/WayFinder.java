@@ -107,14 +107,15 @@ public final class WayFinder {
                 .orElse(manager.machine().name());
     }
 
-    /// Running tasks by id.
+    /// Running tasks by id; of a large service some.
     private Map<String, Place> tasks(ServiceSummary service) {
         ClusterClient client = manager.client();
         var names = new HashMap<String, String>();
         client.nodes().forEach(each -> names.put(each.id(), each.hostname()));
-        var filters = Map.of("service", List.of(service.id()), "desired-state", List.of("running"));
+
         var tasks = new LinkedHashMap<String, Place>();
-        for (TaskSummary task : client.tasks(filters)) {
+        for (TaskSummary task :
+                client.tasks(service, Map.of("desired-state", List.of("running"))).tasks()) {
             String node = names.getOrDefault(task.nodeId(), task.nodeId());
             if (task.running()) {
                 String which = task.slot() == 0 ? node : Long.toString(task.slot());
@@ -151,7 +152,11 @@ public final class WayFinder {
         var way =
                 new PacketWay(
                         question, some, forwarding(machines, service, question.port()), diagnosis);
-        return new Way(service.name(), question.port(), way.hops(), tasks.size() - some.size());
+        return new Way(
+                service.name(),
+                question.port(),
+                way.hops(),
+                (int) (service.isLarge() ? service.running() : tasks.size()) - some.size());
     }
 
     private Map<String, ServiceForwarding> forwarding(

@@ -138,6 +138,11 @@ public record GroupStatus(
         return now.isBefore(seen.plus(BEAT.multipliedBy(3)));
     }
 
+    /// Whether it has missed a beat.
+    public boolean isOverdue(Instant now) {
+        return now.isAfter(seen.plus(BEAT).plusSeconds(10));
+    }
+
     public GroupStatus at(Instant now) {
         return new GroupStatus(
                 now,

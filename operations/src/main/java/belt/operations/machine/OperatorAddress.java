@@ -184,9 +184,13 @@ public final class OperatorAddress {
             return seen.get();
         }
         URI endpoint = type.endpoint(context);
-        return endpoint != null && isPrivate(endpoint)
-                ? towards(endpoint)
-                : seenByService(clusterContext.environment().env().get(SERVICE));
+        if (endpoint != null && isPrivate(endpoint)) {
+            return towards(endpoint);
+        }
+        clusterContext
+                .open(type.name(), options)
+                .close(); // without credentials no third party is asked
+        return seenByService(clusterContext.environment().env().get(SERVICE));
     }
 
     private ProviderContext context(Map<String, String> options) {

@@ -47,6 +47,13 @@ public final class FolderRefresh {
         }
     }
 
+    /// Whether other operators may have changed machines, and {@link #run} could not ask.
+    public static boolean isInDoubt(Invocation invocation, ClusterState cluster) {
+        return cluster.isShared()
+                && !invocation.planning()
+                && !ManagerFinder.of(invocation, cluster).hasFound();
+    }
+
     private static void pull(Invocation invocation, ClusterState cluster, ClusterClient manager) {
         var mirror =
                 new Mirror(

@@ -12,6 +12,10 @@ import belt.operations.invocation.Halt;
 import belt.operations.machine.CreatorLabel;
 import belt.operations.state.ClusterState;
 import belt.operations.state.StateProblem;
+import belt.pki.CertificateRejected;
+import belt.pki.Operator;
+import belt.pki.Pem;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -147,7 +151,21 @@ final class Lease {
     }
 
     private String who() {
-        return CreatorLabel.of(context.environment());
+        String login = CreatorLabel.of(context.environment());
+        return cluster.read("certs/cert.pem")
+                .filter(_ -> cluster.isPersonal())
+                .map(text -> Pem.certificates(text).getFirst())
+                .flatMap(Lease::findName)
+                .map(name -> name + " (" + login + ")")
+                .orElse(login);
+    }
+
+    private static Optional<String> findName(X509Certificate certificate) {
+        try {
+            return Optional.of(Operator.of(certificate).name());
+        } catch (CertificateRejected _) {
+            return Optional.empty();
+        }
     }
 
     /// @param idle whether the command leaves the folder alone now, so that changes of others may be written to it

@@ -36,6 +36,7 @@ final class ManagerFinder implements Connections.Kept {
 
     private final Invocation quiet;
     private final ClusterState cluster;
+    private volatile boolean answered;
 
     private ManagerFinder(Invocation invocation, ClusterState cluster) {
         this.cluster = cluster;
@@ -72,7 +73,17 @@ final class ManagerFinder implements Connections.Kept {
     ///
     /// @throws BeltException.MissingCredentials if the operator is not let in
     Optional<ClusterClient> find(Patience patience) throws InterruptedException {
-        return best(patience).filter(ManagerFinder::decides).map(Apis.Reached::client);
+        Optional<ClusterClient> found =
+                best(patience).filter(ManagerFinder::decides).map(Apis.Reached::client);
+        if (found.isPresent()) {
+            answered = true;
+        }
+        return found;
+    }
+
+    /// Whether {@link #find} has found one during this command.
+    boolean hasFound() {
+        return answered;
     }
 
     Optional<ClusterClient> find() throws InterruptedException {

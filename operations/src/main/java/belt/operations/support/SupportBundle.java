@@ -2,6 +2,8 @@ package belt.operations.support;
 
 import belt.client.ClusterClient;
 import belt.client.HistoryEntry;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.FileFailure;
@@ -32,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// Collects what the nodes tell and writes it to a zip file, without secrets. What cannot be read is replaced by the
 /// reason.
 public final class SupportBundle {
+    private static final int MAX_TASKS = 20_000;
+
     private static final int LOG_LINES = 2_000;
 
     private final ClusterContext clusterContext;
@@ -89,16 +93,24 @@ public final class SupportBundle {
                 () -> client.services().stream().map(each -> each.document().members()).toList());
         document(
                 "tasks.json",
-                () ->
-                        client.tasks(Map.of()).stream()
-                                .map(each -> each.document().members())
-                                .toList());
+                () -> tasks(client).stream().map(each -> each.document().members()).toList());
         document(
                 "networks.json",
                 () -> client.networks().stream().map(each -> each.document().members()).toList());
         document(
                 "history.json",
                 () -> client.history().stream().map(SupportBundle::summary).toList());
+    }
+
+    /// Of a large service some in each state.
+    private static List<TaskSummary> tasks(ClusterClient client) {
+        List<ServiceSummary> services = client.services();
+        return services.stream().mapToLong(ServiceSummary::desired).sum() <= MAX_TASKS
+                ? client.tasks(Map.of())
+                : services.stream()
+                        .flatMap(each -> client.tasks(each, Map.of()).tasks().stream())
+                        .limit(MAX_TASKS)
+                        .toList();
     }
 
     private static Map<String, Object> summary(HistoryEntry entry) {

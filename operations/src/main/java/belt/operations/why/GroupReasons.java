@@ -8,7 +8,9 @@ import belt.core.group.GroupLabels;
 import belt.operations.clusterfile.Group;
 import belt.operations.clusterfile.GroupRules;
 import belt.operations.group.GroupStatus;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,9 +56,18 @@ record GroupReasons(GroupRules rules, GroupStatus status, Instant now) {
     }
 
     private List<String> of(Group group) {
-        return status.runs(now)
-                ? status.of(group.pattern())
-                : List.of("no controller runs: " + start());
+        if (!status.runs(now)) {
+            return List.of("no controller runs: " + start());
+        }
+        var lines = new ArrayList<>(status.of(group.pattern()));
+        if (status.isOverdue(now)) {
+            lines.add(
+                    "the controller was last heard of "
+                            + Duration.between(status.seen(), now).toSeconds()
+                            + " s ago, and may have ended: "
+                            + start());
+        }
+        return lines;
     }
 
     /// For a task that finds no node.
@@ -65,7 +76,11 @@ record GroupReasons(GroupRules rules, GroupStatus status, Instant now) {
                 .flatMap(group ->
                         (of(group).isEmpty()
                                         ? List.of(
-                                                "has not found so far that a new machine would take the task")
+                                                "has not found so far that a new machine would take the task (min "
+                                                        + group.min()
+                                                        + ", max "
+                                                        + group.max()
+                                                        + ")")
                                         : of(group))
                                 .stream().map(line -> named(group, line)))
                 .toList();

@@ -95,7 +95,8 @@ final class Create implements Command {
         requireOne(call);
         desired.requireProvider(call);
         List<String> before = call.workspace().clusters();
-        ClusterContext clusterContext = ClusterContext.currentOrDefault(call.invocation());
+        ClusterContext clusterContext =
+                ClusterContext.currentOrDefault(call.invocation(), desired.namesProvider(call));
         try {
             return run(call, clusterContext, policy);
         } catch (BeltException | InterruptedException e) {

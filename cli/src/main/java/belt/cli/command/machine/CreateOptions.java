@@ -63,6 +63,10 @@ final class CreateOptions {
         return Providers.recorded(call.find(driver).orElse(clusterContext.config().driver()));
     }
 
+    boolean namesProvider(Call call) {
+        return call.find(driver).isPresent();
+    }
+
     /// Refuses a provider that does not exist, before anything is written.
     void requireProvider(Call call) {
         call.find(driver).ifPresent(name -> Providers.require(name, call.io().environment()));

@@ -11,6 +11,7 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.join.MachinesInProgress;
 import belt.operations.machine.MachineOperations;
 import belt.operations.mirror.ClusterLock;
+import belt.operations.mirror.FolderRefresh;
 import belt.operations.state.Journal;
 import belt.provider.Machine;
 import belt.provider.MachineState;
@@ -65,6 +66,13 @@ final class Ls implements Command {
                                     + " of the inventory cannot be read: belt adopt tag:"
                                     + clusterContext.cluster().name()
                                     + " reads those machines from their provider again");
+        }
+        if (!call.has(refresh)
+                && !machines.isEmpty()
+                && FolderRefresh.isInDoubt(call.invocation(), clusterContext.cluster())) {
+            call.out()
+                    .warn(
+                            "no manager answers, so this may lack what other operators did: belt ls --refresh asks the providers");
         }
         if (machinesInProgress.unseen() > 0) {
             call.out()

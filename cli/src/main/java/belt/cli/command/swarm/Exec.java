@@ -256,7 +256,12 @@ final class Exec implements Command {
             return byId(client, name);
         }
         long wanted = slot;
-        return client.tasks(Map.of("service", List.of(service.get().id()))).stream()
+        List<TaskSummary> tasks =
+                wanted == 0
+                        ? client.tasks(service.get(), Map.of()).tasks()
+                        : client.tasks(
+                                Map.of("service", List.of(service.get().id())), wanted, wanted);
+        return tasks.stream()
                 .filter(TaskSummary::running)
                 .filter(task -> wanted == 0 || task.slot() == wanted)
                 .min(Comparator.comparingLong(TaskSummary::slot))

@@ -5,6 +5,7 @@ import belt.cli.command.node.NodeTable;
 import belt.cli.command.service.RouteReport;
 import belt.cli.command.service.TaskTable;
 import belt.client.ClusterClient;
+import belt.client.ServiceSummary;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.clusterfile.ClusterFile;
@@ -53,14 +54,20 @@ final class UpSummary {
         call.out().list(NodeTable.view(""), manager.nodes());
         for (String service : compose.published().keySet()) {
             call.out().line("");
-            new TaskTable(call, manager, TaskTable.Style.PLAIN)
-                    .print(
-                            manager.tasks(
-                                    Map.of(
-                                            "service",
-                                            List.of(manager.requireService(service).id()),
-                                            "desired-state",
-                                            List.of("running"))));
+            ServiceSummary seen = manager.requireService(service);
+            if (seen.isLarge()) {
+                call.out()
+                        .line(
+                                service
+                                        + ": "
+                                        + seen.running()
+                                        + " of "
+                                        + seen.desired()
+                                        + " tasks run");
+            } else {
+                new TaskTable(call, manager, TaskTable.Style.PLAIN)
+                        .print(List.of(seen), Map.of("desired-state", List.of("running")));
+            }
         }
         call.out().line("");
         PortReport.show(call, PublishedPorts.ask(clusterContext, compose.published(), machines));

@@ -7,6 +7,11 @@ import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.problem.ControlProblem;
 import belt.core.BeltException;
+import belt.model.EndpointMode;
+import belt.model.EndpointSpec;
+import belt.model.PortConfig;
+import belt.model.Protocol;
+import belt.model.PublishMode;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
@@ -66,6 +71,14 @@ class ServiceOpsTest {
                 .hasMessageContaining("service web can have 70, not 1000000");
         small.update(web, service(web).meta().version(), Specs.replicated("web", 7));
         small.create(Specs.replicated("api", 63));
+        small.remove(web);
+        var port = new PortConfig("", Protocol.TCP, 80, 8080, PublishMode.INGRESS);
+        assertThatThrownBy(() ->
+                        small.create(
+                                Specs.withEndpoint(
+                                        Specs.replicated("front", 4),
+                                        new EndpointSpec(EndpointMode.VIP, List.of(port)))))
+                .hasMessageContaining("service front can have 3, not 4");
     }
 
     /// As the docker command sends it when it scales a service of `belt up`.

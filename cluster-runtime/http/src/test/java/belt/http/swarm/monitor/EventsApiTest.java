@@ -2,6 +2,7 @@ package belt.http.swarm.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.group.GroupLabels;
 import belt.http.relay.Engine;
 import belt.http.server.ApiServer;
 import belt.http.server.ClientRights;
@@ -10,6 +11,7 @@ import belt.http.server.Router;
 import belt.http.testkit.RawClient;
 import belt.http.testkit.StoredCluster;
 import belt.model.Availability;
+import belt.model.Cluster;
 import belt.model.Node;
 import belt.model.NodeSpec;
 import belt.model.NodeState;
@@ -100,6 +102,31 @@ class EventsApiTest {
             change(1_020, Availability.DRAIN);
             assertThat(client.until("\"time\":1020,")).containsOnlyOnce("availability.new");
         }
+    }
+
+    @Test
+    void aDecisionOutlastsTheEventsOfThousandsOfNodes() throws Exception {
+        log.refresh();
+        Cluster before = cluster.store().read(view -> view.cluster());
+        cluster.apply(
+                new Action.PutCluster(
+                        before.withSpec(
+                                before.spec()
+                                        .withLabels(
+                                                Map.of(
+                                                        GroupLabels.DECISION,
+                                                        "now\tw[1:9]\tadds w1"))),
+                        before.meta().version()));
+        for (int i = 0; i < 1_500; i++) {
+            change(1_010, i % 2 == 0 ? Availability.PAUSE : Availability.ACTIVE);
+        }
+
+        assertThat(cluster.store().<List<EventLog.Entry>>read(view -> log.upTo(view, true)))
+                .hasSize(1_000)
+                .first()
+                .satisfies(first ->
+                        assertThat(first.event().attributes())
+                                .containsEntry("decision", "adds w1"));
     }
 
     @Test
