@@ -2,13 +2,16 @@ package belt.daemon;
 
 import belt.core.Deadline;
 import belt.linux.memory.MappedFiles;
+import com.sun.management.HotSpotDiagnosticMXBean;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Gives memory back that the start, or a large deployment, has needed. The heap shrinks only in a collection of all of it, which the
-/// collector begins when it is nearly full and an idle process never has. Here one begins when a busy time is over, or the heap has doubled.
+/// collector begins when it is nearly full and an idle process never has. Here one begins when a busy time is over, or the heap of an
+/// idle process has grown.
 final class SpareMemory implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(SpareMemory.class);
     private static final Duration INTERVAL = Duration.ofSeconds(2);
@@ -18,24 +21,43 @@ final class SpareMemory implements Runnable {
 
     private static final int IDLE_INTERVALS = 4;
 
-    /// Less growth is not worth a collection.
-    private static final long MIN_GROWTH_BYTES = 192 << 20;
+    /// So much of the heap is not worth any work.
+    private static final long SMALL_BYTES = 32 << 20;
 
-    private int idle;
+    /// Marking more than this takes seconds.
+    private static final long LARGE_BYTES = 280 << 20;
 
-    /// The least of the heap that was in use since the last collection.
-    private long least = Long.MAX_VALUE;
+    /// One prepares, and the others empty old regions: see `G1MixedGCCountTarget` in bin/beltd.
+    private static final int YOUNG_COLLECTIONS = 5;
+
+    private static final int FILLER_BYTES = 64 << 10;
+    private static final String MIN_FREE = "MinHeapFreeRatio";
+    private static final String MAX_FREE = "MaxHeapFreeRatio";
+
+    private final Runtime runtime = Runtime.getRuntime();
+    private boolean roomy;
+
+    /// Keeps the compiler from leaving the allocation out.
+    @SuppressWarnings("UnusedVariable")
+    private volatile byte[] filler = {};
 
     @Override
     public void run() {
+        int idle = 0;
+        long settled = 0;
         try {
             Duration before = processorTime();
             while (Deadline.in(INTERVAL.multipliedBy(2)).pause(INTERVAL)) {
-                idle =
-                        processorTime().minus(before).compareTo(BUSY) > 0
-                                ? 0
-                                : Math.min(idle, IDLE_INTERVALS) + 1;
-                look();
+                boolean busy = processorTime().minus(before).compareTo(BUSY) > 0;
+                idle = busy ? 0 : Math.min(idle, IDLE_INTERVALS) + 1;
+                boolean grown =
+                        runtime.totalMemory() > settled + Math.max(settled / 4, SMALL_BYTES);
+                if (idle == IDLE_INTERVALS || (idle > IDLE_INTERVALS && grown)) {
+                    giveBack();
+                    settled = runtime.totalMemory();
+                } else if (busy && used() > LARGE_BYTES) {
+                    leaveRoom(true);
+                }
                 before = processorTime();
             }
         } catch (InterruptedException _) {
@@ -47,19 +69,44 @@ final class SpareMemory implements Runnable {
         return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
-    private void look() {
-        long used = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-        least = Math.min(least, used);
-        if (idle == IDLE_INTERVALS || used - least > Math.max(least, MIN_GROWTH_BYTES)) {
-            System.gc(); // G1 does it beside the other threads: see bin/beltd
-            least = Long.MAX_VALUE;
+    private long used() {
+        return runtime.totalMemory() - runtime.freeMemory();
+    }
+
+    private void giveBack() {
+        leaveRoom(false);
+        System.gc(); // G1 does it beside the other threads: see bin/beltd
+        if (used() > SMALL_BYTES) {
+            compact();
+            System.gc();
         }
-        if (idle == IDLE_INTERVALS) {
-            try {
-                MappedFiles.release();
-            } catch (IOException e) {
-                LOG.debug("mapped files stay resident: {}", e.getMessage());
-            }
+        try {
+            MappedFiles.release();
+        } catch (IOException e) {
+            LOG.debug("mapped files stay resident: {}", e.getMessage());
+        }
+    }
+
+    /// G1 has only freed the regions in which nothing lives. It empties the others during the next collections of the young generation,
+    /// which an idle process would not have for hours.
+    private void compact() {
+        for (int i = 0; i < YOUNG_COLLECTIONS; i++) {
+            long before;
+            do {
+                before = used();
+                filler = new byte[FILLER_BYTES];
+            } while (used() >= before);
+        }
+    }
+
+    /// Sets how much of the heap stays free after marking, in percent: as bin/beltd does, or enough for marking to be rare.
+    private void leaveRoom(boolean much) {
+        if (much != roomy) {
+            roomy = much;
+            var options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+            options.setVMOption(MIN_FREE, "15"); // it must never be above the other
+            options.setVMOption(MAX_FREE, much ? "70" : "30");
+            options.setVMOption(MIN_FREE, much ? "60" : "15");
         }
     }
 }

@@ -15,6 +15,10 @@ import java.util.Locale;
 final class Cluster implements AutoCloseable {
     private static final Duration RUNNING = Duration.ofMinutes(10);
     private static final Duration GONE = Duration.ofMinutes(5);
+
+    /// After so long a manager has given its spare memory back.
+    private static final Duration SETTLING = Duration.ofSeconds(15);
+
     private static final Duration QUIET = Duration.ofMillis(500);
 
     /// So many nodes keep a stream to every manager.
@@ -168,6 +172,7 @@ final class Cluster implements AutoCloseable {
 
     /// The leader's CPU usage in percent of one core while the cluster is idle.
     double idleCpu(Duration time) throws IOException, InterruptedException, SimulationFailed {
+        Deadline.in(time).pause(SETTLING); // no longer than the measurement
         ManagerProcess leader = leader();
         ProcessUsage before = leader.usage();
         long began = System.nanoTime();

@@ -1,6 +1,7 @@
 package belt.agent.session;
 
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
 /// When the last message from the manager arrived, and how long it may be silent. Not thread-safe.
@@ -8,15 +9,20 @@ final class Heartbeat {
     /// Silent periods after which the stream counts as dead.
     static final int SILENT_PERIODS = 3;
 
+    /// A period has so many moments at which nodes send.
+    private static final int MOMENTS = 20;
+
     private final LongSupplier nanos;
+    private final InstantSource clock;
     private long heardNanos;
     private long dueNanos;
     private long arrived;
     private boolean delivered;
     private Duration period = Duration.ofSeconds(5);
 
-    Heartbeat(LongSupplier nanos) {
+    Heartbeat(LongSupplier nanos, InstantSource clock) {
         this.nanos = nanos;
+        this.clock = clock;
         this.heardNanos = nanos.getAsLong();
         this.dueNanos = heardNanos;
     }
@@ -42,10 +48,13 @@ final class Heartbeat {
         }
     }
 
-    /// Notes when the next heartbeat is due, and returns the time until then.
+    /// Notes when the next heartbeat is due, and returns the time until then. It is sent a little early, together with those of other nodes
+    /// whose clocks agree: waking up costs the leader several times as much as answering.
     Duration plan() {
-        dueNanos = nanos.getAsLong() + period.toNanos();
-        return period;
+        Duration delay =
+                period.minusMillis(clock.millis() % Math.max(1, period.toMillis() / MOMENTS));
+        dueNanos = nanos.getAsLong() + delay.toNanos();
+        return delay;
     }
 
     /// The planned heartbeat is sent now. The time by which it is late is not the manager's silence: it only answers.

@@ -7,6 +7,7 @@ import belt.api.Message.TaskUpdate;
 import belt.model.TaskId;
 import belt.model.TaskStatus;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
@@ -230,7 +231,7 @@ public final class Session implements AutoCloseable {
         private int greetings;
         private boolean timedOut;
         private boolean welcomed;
-        private final Heartbeat liveness = new Heartbeat(System::nanoTime);
+        private final Heartbeat liveness = new Heartbeat(System::nanoTime, InstantSource.system());
         private Timer.@Nullable Planned beat;
 
         Attempt(ManagerAddress manager, Duration limit) {

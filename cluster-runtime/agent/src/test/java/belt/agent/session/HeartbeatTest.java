@@ -3,11 +3,14 @@ package belt.agent.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class HeartbeatTest {
     private long now;
-    private final Heartbeat heartbeat = new Heartbeat(() -> now);
+    private final Heartbeat heartbeat =
+            new Heartbeat(() -> now, () -> Instant.ofEpochSecond(0, now));
 
     /// @return whether the manager counts as dead at this heartbeat
     private boolean beat(Duration late) {
@@ -33,5 +36,17 @@ class HeartbeatTest {
             assertThat(beat(Duration.ZERO)).isFalse();
         }
         assertThat(beat(Duration.ZERO)).isTrue();
+    }
+
+    @Test
+    void nodesThatBeganAtDifferentTimesSendTogetherAndNeverLate() {
+        var due = new TreeSet<Long>();
+        for (int began = 0; began < 5_000; began += 7) {
+            now = Duration.ofMillis(began).toNanos();
+            Duration delay = heartbeat.plan();
+            assertThat(delay).isBetween(Duration.ofMillis(4_750), Duration.ofSeconds(5));
+            due.add(began + delay.toMillis());
+        }
+        assertThat(due).hasSize(20);
     }
 }

@@ -49,12 +49,22 @@ final class StatusIntake {
         Instant now = clock.instant();
         var hard = new ArrayList<Action.TaskReport>();
         var soft = new ArrayList<SoftChange>();
+        var gone = new ArrayList<Long>();
         store.read(view -> {
             for (Report report : some) {
                 Task task = view.task(report.update().id()).orElse(null);
                 // a node may only report its own tasks (swarm-semantics §1.2)
-                if (task != null && report.from().equals(task.nodeId())) {
-                    sort(task, report.update().status(), now, hard, soft);
+                if (task == null || !report.from().equals(task.nodeId())) {
+                    continue;
+                }
+                TaskStatus status = report.update().status();
+                if (status.state().terminal()
+                        && task.desired() == TaskState.REMOVE
+                        && view.service(task.serviceId()).isEmpty()) {
+                    // the reaper would delete it as soon as the report is stored
+                    gone.add(task.number());
+                } else {
+                    sort(task, status, now, hard, soft);
                 }
             }
             return true;
@@ -64,6 +74,9 @@ final class StatusIntake {
         }
         if (!hard.isEmpty()) {
             proposer.propose(List.of(new Action.ReportTasks(hard)));
+        }
+        if (!gone.isEmpty()) {
+            proposer.propose(List.of(new Action.RemoveTasks(gone)));
         }
     }
 

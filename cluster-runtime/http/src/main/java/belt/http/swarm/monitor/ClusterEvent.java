@@ -55,7 +55,8 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
             case Change.OfService(var before, var after) -> service(before, after);
             case Change.OfFile(var before, var after) -> file(before, after);
             case Change.OfNetwork(var before, var after) -> network(before, after);
-            case Change.OfTask(var before, var after) -> task(before, after, view);
+            case Change.OfTask(var before, var after) ->
+                    after != null ? task(before, after, view) : stopped(before, view);
             case Change.OfCluster(var before, var after) -> decision(before, after);
             case Change.OfAttached _, Change.OfClaim _, Change.OfEverything _ -> Optional.empty();
         };
@@ -77,11 +78,24 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
                                 Map.of("name", parts[1], "decision", parts[2])));
     }
 
+    /// The tasks of a removed service are deleted when they end, without a last state.
+    private static Optional<ClusterEvent> stopped(@Nullable Task last, View view) {
+        return last == null
+                        || last.state() != TaskState.RUNNING
+                        || last.desired() != TaskState.REMOVE
+                ? Optional.empty()
+                : task(null, last, view)
+                        .map(event ->
+                                new ClusterEvent(
+                                        TASK,
+                                        Words.of(TaskState.SHUTDOWN),
+                                        event.id(),
+                                        event.attributes()));
+    }
+
     /// A task that began to run or ended; what the leader alone sees on the way there is left out.
-    private static Optional<ClusterEvent> task(
-            @Nullable Task before, @Nullable Task after, View view) {
-        if (after == null
-                || after.state().before(TaskState.RUNNING)
+    private static Optional<ClusterEvent> task(@Nullable Task before, Task after, View view) {
+        if (after.state().before(TaskState.RUNNING)
                 || before != null && before.state() == after.state()) {
             return Optional.empty();
         }
