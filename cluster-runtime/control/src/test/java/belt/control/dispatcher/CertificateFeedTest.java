@@ -31,21 +31,6 @@ class CertificateFeedTest {
     private final List<Message> sent = new ArrayList<>();
     private long now;
 
-    private record Link(NodeId nodeId, List<Message> sent) implements NodeLink {
-        @Override
-        public String remoteAddress() {
-            return "10.0.0.1";
-        }
-
-        @Override
-        public void send(Message message) {
-            sent.add(message);
-        }
-
-        @Override
-        public void close() {}
-    }
-
     @BeforeEach
     void aCluster() {
         cluster.propose(new Action.PutCluster(Specs.cluster(former), 0));
@@ -53,7 +38,7 @@ class CertificateFeedTest {
 
     private Node connect(String name) {
         Node node = cluster.join(Specs.withCa(Specs.node(name), former, former));
-        sessions.put(node.id(), new Session(new Link(node.id(), sent)));
+        sessions.put(node.id(), new Session(new FakeLink(node.id(), sent::add)));
         return node;
     }
 
@@ -108,7 +93,7 @@ class CertificateFeedTest {
         change(stored().withRotation(rotation));
         assertThat(publish()).isEmpty();
 
-        sessions.put(node.id(), new Session(new Link(node.id(), sent)));
+        sessions.put(node.id(), new Session(new FakeLink(node.id(), sent::add)));
 
         assertThat(publish()).containsExactly(new Message.RenewCertificate());
     }
@@ -129,7 +114,7 @@ class CertificateFeedTest {
     @Test
     void anOlderBeltdIsLeftAlone() {
         Node node = cluster.join(Specs.node("old"));
-        sessions.put(node.id(), new Session(new Link(node.id(), sent)));
+        sessions.put(node.id(), new Session(new FakeLink(node.id(), sent::add)));
         feed.open(now);
         change(stored().withRotation(rotation));
         assertThat(publish()).isEmpty();

@@ -2,7 +2,6 @@ package belt.control.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message;
 import belt.model.NodeId;
 import belt.store.Store;
 import java.time.Duration;
@@ -19,23 +18,9 @@ class NewsQueueTest {
     private final NewsQueue queue = new NewsQueue(0);
     private final List<Session> sessions =
             IntStream.range(0, NODES)
-                    .mapToObj(i -> new Session(new Link(new NodeId("n" + i), sent)))
+                    .mapToObj(i -> new NodeId("n" + i))
+                    .map(id -> new Session(new FakeLink(id, _ -> sent.add(id))))
                     .toList();
-
-    private record Link(NodeId nodeId, List<NodeId> sent) implements NodeLink {
-        @Override
-        public String remoteAddress() {
-            return "10.0.0.1";
-        }
-
-        @Override
-        public void send(Message message) {
-            sent.add(nodeId);
-        }
-
-        @Override
-        public void close() {}
-    }
 
     private void allGetNews() {
         for (Session session : sessions) {

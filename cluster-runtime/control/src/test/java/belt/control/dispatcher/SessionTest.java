@@ -11,7 +11,6 @@ import belt.model.Cluster;
 import belt.model.ClusterSpec;
 import belt.model.LogDriver;
 import belt.model.Node;
-import belt.model.NodeId;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
@@ -27,25 +26,12 @@ class SessionTest {
     private final SteppedCluster cluster = new SteppedCluster();
     private Session session;
 
-    private record Link(NodeId nodeId) implements NodeLink {
-        @Override
-        public String remoteAddress() {
-            return "10.0.0.1";
-        }
-
-        @Override
-        public void send(Message message) {}
-
-        @Override
-        public void close() {}
-    }
-
     @BeforeEach
     void oneNodeWithAService() {
         Node node = cluster.join(Specs.node("node1"));
         cluster.lead();
         cluster.settle();
-        session = new Session(new Link(node.id()));
+        session = new Session(new FakeLink(node.id(), _ -> {}));
     }
 
     /// The specs that are sent to the node with one more task.
