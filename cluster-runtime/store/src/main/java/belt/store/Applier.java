@@ -18,10 +18,8 @@ import belt.model.TaskStatus;
 import belt.model.UpdateStatus;
 import belt.model.VolumeClaim;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class Applier {
     private static final String NODE_DELETED = "Task belonged to a node that has been deleted";
 
-    /// So many tasks of a removed service are stopped between two pauses.
-    static final int TASKS_AT_ONCE = 2_000;
-
     private final Tables tables;
-    private final Consumer<List<Change>> pause;
+    private final RemovedServices removed;
     private final Tickets tickets;
     private final StoredFiles files;
     private final StoredNetworks networks;
@@ -44,14 +39,17 @@ final class Applier {
     private Meta lastMeta = Meta.NEW;
     private TaskStatus lastStatus = TaskStatus.of(TaskState.NEW, Instant.EPOCH);
 
-    /// @param pause publishes the changes so far, and lets readers and soft changes in
-    Applier(Tables tables, Consumer<List<Change>> pause) {
-        this.pause = pause;
+    Applier(Tables tables) {
+        this.removed = new RemovedServices(tables);
         this.tables = tables;
         this.tickets = new Tickets(tables);
         this.files = new StoredFiles(tables);
         this.networks = new StoredNetworks(tables);
         this.claims = new StoredClaims(tables);
+    }
+
+    RemovedServices removed() {
+        return removed;
     }
 
     TxResult apply(List<Action> transaction, Instant at, List<Change> changes) {
@@ -181,18 +179,18 @@ final class Applier {
             case Action.PutService(var service, _) -> putService(service, at, changes);
             case Action.SetUpdateStatus(var id, var status) ->
                     setUpdateStatus(id, status, at, changes);
-            case Action.RemoveService(var id) -> removeService(id, at, changes);
+            case Action.RemoveService(var id) ->
+                    tables.service(id).ifPresent(service -> removed.remove(service, at, changes));
             case Action.AssignTasks assign -> assign(assign, at, changes);
             case Action.ReportTasks(var reports) ->
                     reports.forEach(report -> report(report, at, changes));
             case Action.DesireTasks(var numbers, var desired) ->
                     numbers.forEach(number ->
-                            tables.taskByNumber(number)
+                            findTask(number, changes)
                                     .ifPresent(task -> desire(task, desired, at, changes)));
             case Action.RemoveTasks(var numbers) ->
                     numbers.forEach(number ->
-                            tables.taskByNumber(number)
-                                    .ifPresent(task -> removeTask(task, changes)));
+                            findTask(number, changes).ifPresent(task -> removeTask(task, changes)));
             case Action.PutTicket(var ticket) -> tickets.put(ticket, at);
             case Action.UseTicket(var ticket, var use) -> tickets.use(ticket, use);
             case Action.RemoveTicket(var id) -> tables.removeTicket(id);
@@ -268,7 +266,8 @@ final class Applier {
                     tables.remove(node);
                     changes.add(new Change.OfNode(node, null));
                     networks.detachAll(id, changes);
-                    for (Task task : List.copyOf(tables.tasksOn(id))) {
+                    for (Task listed : List.copyOf(tables.tasksOn(id))) {
+                        Task task = removed.current(listed, changes);
                         if (!task.state().terminal()) {
                             TaskStatus last = SoftState.replicated(task).status();
                             putTask(
@@ -319,33 +318,8 @@ final class Applier {
         changes.add(new Change.OfService(before, after));
     }
 
-    /// Nobody who looks during a pause may take the stopping tasks for gaps in their service: it is gone before the first one.
-    private void removeService(ServiceId id, Instant at, List<Change> changes) {
-        Service service = tables.service(id).orElse(null);
-        if (service == null) {
-            return;
-        }
-        List<Task> tasks = new ArrayList<>(tables.tasksOf(id));
-        int first = Math.min(TASKS_AT_ONCE, tasks.size());
-        stop(tasks.subList(0, first), at, changes);
-        tables.remove(service);
-        changes.add(new Change.OfService(service, null));
-        for (int from = first; from < tasks.size(); from += TASKS_AT_ONCE) {
-            pause.accept(changes);
-            stop(tasks.subList(from, Math.min(tasks.size(), from + TASKS_AT_ONCE)), at, changes);
-        }
-    }
-
-    /// @param listed perhaps before a soft change
-    private void stop(List<Task> listed, Instant at, List<Change> changes) {
-        for (Task each : listed) {
-            if (each.number() == 0) {
-                tables.task(each.id()).ifPresent(task -> removeTask(task, changes));
-            } else {
-                tables.taskByNumber(each.number())
-                        .ifPresent(task -> desire(task, TaskState.REMOVE, at, changes));
-            }
-        }
+    private Optional<Task> findTask(long number, List<Change> changes) {
+        return tables.taskByNumber(number).map(task -> removed.current(task, changes));
     }
 
     private void assign(Action.AssignTasks assign, Instant at, List<Change> changes) {
@@ -387,7 +361,7 @@ final class Applier {
     }
 
     private void report(Action.TaskReport report, Instant at, List<Change> changes) {
-        tables.taskByNumber(report.number())
+        findTask(report.number(), changes)
                 .ifPresent(task -> {
                     boolean soft = report.state().before(TaskState.RUNNING);
                     if (soft || !report.state().after(task.state())) {

@@ -28,6 +28,7 @@ public sealed interface NetworkUse {
         return service.or(() ->
                         view.tasks().stream()
                                 .filter(each -> needs(each, network))
+                                .filter(each -> view.service(each.serviceId()).isPresent())
                                 .min(Comparator.comparingLong(Task::number))
                                 .map(ByTask::new))
                 .or(() ->

@@ -24,7 +24,7 @@ import java.util.function.Function;
 public final class Store {
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
     private Tables tables = new Tables();
-    private Applier applier = new Applier(tables, this::letOthersIn);
+    private Applier applier = new Applier(tables);
     private SoftState softState = new SoftState(tables);
 
     /// Held for a whole entry, and taken before the other lock.
@@ -69,12 +69,16 @@ public final class Store {
         applying.lock();
         lock.writeLock().lock();
         try {
+            boolean marking = applier.removed().isUnfinished();
             var results = new ArrayList<TxResult>(entry.transactions().size());
             var changes = new ArrayList<Change>();
             for (List<Action> transaction : entry.transactions()) {
                 results.add(applier.apply(transaction, entry.at(), changes));
             }
             publish(changes);
+            if (!marking && applier.removed().isUnfinished()) {
+                Thread.ofPlatform().name("removal").daemon(true).start(this::finishRemovals);
+            }
             return results;
         } finally {
             lock.writeLock().unlock();
@@ -82,17 +86,25 @@ public final class Store {
         }
     }
 
-    /// In the middle of a very long transaction.
-    private void letOthersIn(List<Change> changes) {
-        publish(new ArrayList<>(changes));
-        changes.clear();
-        lock.writeLock().unlock();
-        try {
+    /// Marks the remaining tasks of removed services, and lets others in after each step.
+    private void finishRemovals() {
+        while (markSome()) {
             if (lock.hasQueuedThreads()) {
                 LockSupport.parkNanos(1_000_000);
             }
+        }
+    }
+
+    /// @return whether more is left
+    private boolean markSome() {
+        lock.writeLock().lock();
+        try {
+            var changes = new ArrayList<Change>();
+            applier.removed().markSome(changes);
+            publish(changes);
+            return applier.removed().isUnfinished();
         } finally {
-            lock.writeLock().lock();
+            lock.writeLock().unlock();
         }
     }
 
@@ -126,6 +138,7 @@ public final class Store {
         AtomicFile.Content content;
         applying.lock();
         try {
+            finishRemovals();
             content = read(_ -> SnapshotCodec.capture(tables));
         } finally {
             applying.unlock();
@@ -142,7 +155,7 @@ public final class Store {
         lock.writeLock().lock();
         try {
             tables = loaded;
-            applier = new Applier(loaded, this::letOthersIn);
+            applier = new Applier(loaded);
             softState = new SoftState(loaded);
             publish(List.of(new Change.OfEverything()));
         } finally {

@@ -18,9 +18,7 @@ import belt.model.TaskState;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -252,28 +250,5 @@ class ApplierTest {
         apply(store, new Action.RemoveService(user.id()));
         apply(store, new Action.RemoveFile(id));
         assertThat(store.<Boolean>read(view -> view.files().isEmpty())).isTrue();
-    }
-
-    @Test
-    void aHugeServiceIsGoneBeforeAnybodySeesItsTasksStop() {
-        var tables = new Tables();
-        var pauses = new ArrayList<Boolean>();
-        var applier = new Applier(tables, _ -> pauses.add(tables.services().isEmpty()));
-        long[] tasks = LongStream.rangeClosed(1, 2L * Applier.TASKS_AT_ONCE + 1).toArray();
-        var changes = new ArrayList<Change>();
-        for (Action action :
-                List.of(
-                        new Action.PutNode(Samples.node(1), 0),
-                        new Action.PutService(Samples.service(1), 0),
-                        Samples.assign(1, 2, tasks),
-                        new Action.RemoveService(Samples.serviceId(1)))) {
-            applier.apply(List.of(action), Samples.NOON, changes);
-        }
-
-        assertThat(pauses).containsExactly(true, true);
-        assertThat(tables.tasks())
-                .hasSize(tasks.length)
-                .allMatch(task -> task.desired() == TaskState.REMOVE);
-        assertThat(tables.spec(Samples.serviceId(1), 2)).as("for the tasks that stop").isPresent();
     }
 }
