@@ -72,7 +72,7 @@ class RemovedServicesTest {
         var random = new Random(seed);
         var actions = new ArrayList<>(BEGINNING);
         for (int i = 0; i < 300; i++) {
-            long task = 1 + random.nextInt(TASKS);
+            long task = 1L + random.nextInt(TASKS);
             actions.add(
                     switch (random.nextInt(4)) {
                         case 0 -> Samples.report(task, TaskState.RUNNING);

@@ -107,7 +107,7 @@ class EventsApiTest {
     @Test
     void aDecisionOutlastsTheEventsOfThousandsOfNodes() throws Exception {
         log.refresh();
-        Cluster before = cluster.store().read(view -> view.cluster());
+        Cluster before = cluster.store().read(view -> Objects.requireNonNull(view.cluster()));
         cluster.apply(
                 new Action.PutCluster(
                         before.withSpec(
