@@ -8,6 +8,7 @@ import belt.control.loop.ControlLoop;
 import belt.control.loop.LoopDriver;
 import belt.control.loop.LoopThread;
 import belt.control.loop.Outbox;
+import belt.control.ops.TaskCapacity;
 import belt.control.orchestrator.Orchestrator;
 import belt.control.reaper.Reaper;
 import belt.control.scale.Autoscaler;
@@ -68,7 +69,11 @@ public final class ControlLoops implements AutoCloseable {
                         proposer,
                         clock,
                         outbox -> new Scheduler(outbox, clock, moves, placements)),
-                driver(store, proposer, clock, outbox -> new Reaper(outbox, clock)),
+                driver(
+                        store,
+                        proposer,
+                        clock,
+                        outbox -> new Reaper(outbox, clock, TaskCapacity.ofThisHeap())),
                 driver(store, proposer, clock, outbox -> new ConstraintEnforcer(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new JobSchedules(outbox, clock)),
                 driver(store, proposer, clock, outbox -> new VolumeMoves(outbox, clock)),

@@ -21,6 +21,9 @@ final class SpareMemory implements Runnable {
 
     private static final int IDLE_INTERVALS = 4;
 
+    /// Light work adds up, too.
+    private static final int REPEAT_INTERVALS = 150;
+
     /// So much of the heap is not worth any work.
     private static final long SMALL_BYTES = 32 << 20;
 
@@ -43,16 +46,17 @@ final class SpareMemory implements Runnable {
 
     @Override
     public void run() {
-        int idle = 0;
+        long idle = 0;
         long settled = 0;
         try {
             Duration before = processorTime();
             while (Deadline.in(INTERVAL.multipliedBy(2)).pause(INTERVAL)) {
                 boolean busy = processorTime().minus(before).compareTo(BUSY) > 0;
-                idle = busy ? 0 : Math.min(idle, IDLE_INTERVALS) + 1;
+                idle = busy ? 0 : idle + 1;
                 boolean grown =
                         runtime.totalMemory() > settled + Math.max(settled / 4, SMALL_BYTES);
-                if (idle == IDLE_INTERVALS || (idle > IDLE_INTERVALS && grown)) {
+                boolean due = idle % REPEAT_INTERVALS == 0 && settled < LARGE_BYTES;
+                if (idle == IDLE_INTERVALS || (idle > IDLE_INTERVALS && (grown || due))) {
                     giveBack();
                     settled = runtime.totalMemory();
                 } else if (busy && used() > LARGE_BYTES) {

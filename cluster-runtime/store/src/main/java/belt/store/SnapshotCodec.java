@@ -186,18 +186,20 @@ final class SnapshotCodec {
         }
     }
 
-    /// The task with the ids that its service and node already have in memory.
-    private static Task sharingIds(Task task, Tables tables) {
+    /// The task with the ids that its service and node already have in memory, and with what it has in common with the task before it: a manager must be able to
+    /// load what it could hold.
+    private static Task sharing(Task task, Tables tables) {
+        Task last = tables.taskByNumber(task.number() - 1).orElse(task);
         NodeId node = task.nodeId();
         return new Task(
                 task.id(),
                 task.number(),
-                task.meta(),
+                task.meta().equals(last.meta()) ? last.meta() : task.meta(),
                 tables.service(task.serviceId()).map(Service::id).orElse(task.serviceId()),
                 task.specVersion(),
                 task.slot(),
                 node == null ? null : tables.node(node).map(Node::id).orElse(node),
-                task.status(),
+                task.status().equals(last.status()) ? last.status() : task.status(),
                 task.desired(),
                 task.jobIteration(),
                 task.attachments());
@@ -221,8 +223,7 @@ final class SnapshotCodec {
                     StoredSpec stored = RecordCodec.of(StoredSpec.class).read(object);
                     tables.putSpec(stored.service(), stored.version(), stored.spec());
                 }
-                case TASK ->
-                        tables.put(sharingIds(RecordCodec.of(Task.class).read(object), tables));
+                case TASK -> tables.put(sharing(RecordCodec.of(Task.class).read(object), tables));
                 case TICKET -> tables.put(RecordCodec.of(JoinTicket.class).read(object));
                 case FILE -> tables.put(RecordCodec.of(StoredFile.class).read(object));
                 case NETWORK -> tables.add(RecordCodec.of(Network.class).read(object));

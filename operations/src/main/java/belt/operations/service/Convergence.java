@@ -204,7 +204,11 @@ public final class Convergence {
                 progress.done(name, "converged: " + last.text());
                 return true;
             }
-            progress.state(name, complete ? "verifying that it stays so" : last.text());
+            progress.state(
+                    name,
+                    complete
+                            ? "verifying that it stays so"
+                            : (updating(now) ? "updating: " : "") + last.text());
             if (!complete) {
                 endIfStalled(client, now, tasks, progress);
             }

@@ -103,14 +103,18 @@ public final class SupportBundle {
     }
 
     /// Of a large service some in each state.
-    private static List<TaskSummary> tasks(ClusterClient client) {
+    private List<TaskSummary> tasks(ClusterClient client) {
         List<ServiceSummary> services = client.services();
-        return services.stream().mapToLong(ServiceSummary::desired).sum() <= MAX_TASKS
-                ? client.tasks(Map.of())
-                : services.stream()
-                        .flatMap(each -> client.tasks(each, Map.of()).tasks().stream())
-                        .limit(MAX_TASKS)
-                        .toList();
+        if (services.stream().mapToLong(ServiceSummary::desired).sum() <= MAX_TASKS) {
+            return client.tasks(Map.of());
+        }
+        files.put(
+                "tasks.txt",
+                "tasks.json has only some tasks: of each large service the newest in each state\n");
+        return services.stream()
+                .flatMap(each -> client.tasks(each, Map.of()).tasks().stream())
+                .limit(MAX_TASKS)
+                .toList();
     }
 
     private static Map<String, Object> summary(HistoryEntry entry) {

@@ -6,6 +6,8 @@ import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
 import belt.core.Words;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
@@ -18,7 +20,9 @@ import belt.operations.plan.PlannedChange;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// `belt doctor`: why containers on different nodes cannot reach each other.
 final class Doctor implements Command {
@@ -49,6 +53,9 @@ final class Doctor implements Command {
         Apis apis = Apis.watching(call.invocation(), clusterContext.cluster());
         var examination = new Examination(clusterContext, apis);
         Diagnosis diagnosis = examination.runInTurn(machines);
+        if (call.arguments().isEmpty() && diagnosis.healthy()) {
+            warnOfOthers(call, apis, machines);
+        }
         if (!call.has(fix)) {
             return report(call, diagnosis);
         }
@@ -69,6 +76,34 @@ final class Doctor implements Command {
                     repair(call, apis, machines, repairs);
                     return report(call, examination.runInTurn(machines));
                 });
+    }
+
+    /// Nodes that were joined by hand, or from a folder that this one has not heard of.
+    private static void warnOfOthers(Call call, Apis apis, List<Machine> machines)
+            throws InterruptedException {
+        Set<String> known = machines.stream().map(Machine::name).collect(Collectors.toSet());
+        List<NodeSummary> others;
+        try {
+            List<NodeSummary> all = apis.manager().client().nodes();
+            others =
+                    all.size() <= known.size()
+                            ? List.of()
+                            : all.stream()
+                                    .filter(node -> !known.contains(node.hostname()))
+                                    .toList();
+        } catch (BeltException e) {
+            call.out().detail("the nodes were not listed: " + e.getMessage());
+            return;
+        }
+        if (!others.isEmpty()) {
+            call.out()
+                    .warn(
+                            "not examined: "
+                                    + Words.count(others.size(), "node")
+                                    + " without a machine in this folder, "
+                                    + others.stream().filter(node -> !node.ready()).count()
+                                    + " of them not ready; see belt node ls");
+        }
     }
 
     /// What nodes can restore by themselves, by their names.

@@ -13,12 +13,19 @@ import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.operations.state.StateProblem;
 import java.io.PrintStream;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// `belt logs`, and `belt service logs` as docker has it.
 final class Logs implements Command {
+    private static final Pattern IN_SLOT = Pattern.compile("(.+)\\.(\\d{1,9})");
+
     private final String name;
     private final Opt<Boolean> follow =
             Opt.flag("-f, --follow").help("continue with what is printed next");
@@ -75,7 +82,8 @@ final class Logs implements Command {
             return client.serviceLogs(service.get().id(), lines, follow);
         }
         try {
-            return client.taskLogs(client.requireTask(name).id(), lines, follow);
+            TaskSummary task = findInSlot(client, name).orElseGet(() -> client.requireTask(name));
+            return client.taskLogs(task.id(), lines, follow);
         } catch (BeltException.NotFound e) {
             var problem =
                     new BeltException.NotFound(
@@ -84,6 +92,25 @@ final class Logs implements Command {
                             e);
             throw ServiceNames.hinted(problem, client, name);
         }
+    }
+
+    /// `web.2`: the newest task of that slot.
+    private static Optional<TaskSummary> findInSlot(ClusterClient client, String name) {
+        Matcher parts = IN_SLOT.matcher(name);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        long slot = Long.parseLong(parts.group(2));
+        return client.findService(parts.group(1)).stream()
+                .flatMap(service ->
+                        client.tasks(Map.of("service", List.of(service.id())), slot, slot).stream())
+                .filter(task ->
+                        task.slot() == slot
+                                && !task.nodeId().isEmpty()
+                                && !task.desired().equals("ready"))
+                .max(
+                        Comparator.comparing(
+                                task -> Instant.parse(task.document().text("CreatedAt"))));
     }
 
     /// `web.1.k2j5q0x8y1ab@node1`, looked up once a task.

@@ -36,7 +36,7 @@ public final class ServiceOps {
 
     /// With the capacity of this process.
     public ServiceOps(Store store, Proposer proposer, PortChoice ports, InstantSource clock) {
-        this(store, proposer, ports, TaskCapacity.of(Runtime.getRuntime().maxMemory()), clock);
+        this(store, proposer, ports, TaskCapacity.ofThisHeap(), clock);
     }
 
     ServiceOps(

@@ -53,7 +53,9 @@ final class SwarmTexts {
                         + " can have "
                         + fits
                         + ", not "
-                        + wanted);
+                        + wanted
+                        + "; see belt help "
+                        + ControlProblem.TOO_MANY_TASKS.id());
     }
 
     static BeltException filesTooLarge(FileSpec file, ByteSize free, ByteSize capacity) {

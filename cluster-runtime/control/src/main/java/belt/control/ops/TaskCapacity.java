@@ -15,9 +15,9 @@ public record TaskCapacity(long tasks) {
     /// A running task takes 0.7 kB of the leader's heap, and half as much again while its service is updated or removed.
     private static final long TASK_BYTES = 1_250;
 
-    /// @param heapBytes the largest heap of a manager's process; a quarter of it is left for everything else
-    public static TaskCapacity of(long heapBytes) {
-        return new TaskCapacity(heapBytes / 4 * 3 / TASK_BYTES);
+    /// A quarter of it is left for everything else.
+    public static TaskCapacity ofThisHeap() {
+        return new TaskCapacity(Runtime.getRuntime().maxMemory() / 4 * 3 / TASK_BYTES);
     }
 
     /// Refuses a service that would take the cluster beyond this number. One that does not grow is never refused.

@@ -2,12 +2,12 @@ package belt.control.reaper;
 
 import belt.control.loop.ControlLoop;
 import belt.control.loop.Outbox;
+import belt.control.ops.TaskCapacity;
 import belt.control.slot.SlotKey;
 import belt.model.Cluster;
 import belt.model.ClusterSpec;
 import belt.model.Service;
 import belt.model.ServiceId;
-import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.store.Action;
@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,7 +30,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes task records that are no longer needed (swarm-semantics §1.10): tasks with desired state REMOVE as soon as
-/// they have ended, the tasks of removed services, and all but the latest tasks of each slot.
+/// they have ended, the tasks of removed services, and all but the latest tasks of each slot. Slots keep
+/// fewer than the cluster asks for when the managers' memory would not hold them.
 public final class Reaper implements ControlLoop {
     /// Histories are trimmed this long after the first task ended, or at once when many slots wait.
     private static final Duration PAUSE = Duration.ofMillis(250);
@@ -47,6 +49,7 @@ public final class Reaper implements ControlLoop {
 
     private final Outbox outbox;
     private final InstantSource clock;
+    private final TaskCapacity capacity;
     private @Nullable Store store;
     private Map<ServiceId, Set<SlotKey>> dirty = new HashMap<>();
     private int dirtySlots;
@@ -58,7 +61,11 @@ public final class Reaper implements ControlLoop {
     private Set<Long> underWay = new HashSet<>();
     private @Nullable Instant trimAt;
 
-    public Reaper(Outbox outbox, InstantSource clock) {
+    /// How many tasks a slot keeps, the live one included.
+    private long kept = Long.MAX_VALUE;
+
+    public Reaper(Outbox outbox, InstantSource clock, TaskCapacity capacity) {
+        this.capacity = capacity;
         this.outbox = outbox;
         this.clock = clock;
     }
@@ -76,7 +83,13 @@ public final class Reaper implements ControlLoop {
         deletable = new LinkedHashSet<>();
         underWay = new HashSet<>();
         trimAt = null;
-        return opened.watch(view -> view.tasks().forEach(this::look), Change.OfTask.class);
+        return opened.watch(
+                view -> {
+                    kept = kept(view);
+                    view.tasks().forEach(this::look);
+                },
+                Change.OfTask.class,
+                Change.OfCluster.class);
     }
 
     @Override
@@ -115,8 +128,14 @@ public final class Reaper implements ControlLoop {
 
     @Override
     public void decide() {
-        if (trimAt != null
-                && (!clock.instant().isBefore(trimAt) || dirtySlots > MANY_SLOTS + tasks / 4)) {
+        boolean due =
+                trimAt != null
+                        && (!clock.instant().isBefore(trimAt)
+                                || dirtySlots > MANY_SLOTS + tasks / 4);
+        if (store != null && (due || trimAt == null)) {
+            store.read(this::followLimit);
+        }
+        if (due) {
             trimAt = null;
             trim();
         }
@@ -133,6 +152,36 @@ public final class Reaper implements ControlLoop {
                             numbers.subList(
                                     from, Math.min(numbers.size(), from + NUMBERS_PER_CHANGE))));
         }
+    }
+
+    /// @return whether slots have to keep fewer than before
+    private boolean followLimit(View view) {
+        long before = kept;
+        kept = kept(view);
+        boolean fewer = kept < before && ended(view) > 0;
+        if (fewer) {
+            view.tasks().forEach(this::look);
+        }
+        return fewer;
+    }
+
+    private long kept(View view) {
+        Cluster cluster = view.cluster();
+        long wanted =
+                (cluster == null ? ClusterSpec.DEFAULT : cluster.spec())
+                        .taskHistoryRetentionLimit();
+        long live = view.tasks().size() - ended(view);
+        // few steps, since each one down is a pass over all tasks
+        long room = capacity.tasks() / Math.max(1, live);
+        room = room < 8 ? Math.max(1, room) : Long.highestOneBit(room);
+        return wanted < 0 ? room : Math.min(wanted, room);
+    }
+
+    private static long ended(View view) {
+        return Arrays.stream(TaskState.values())
+                .filter(TaskState::terminal)
+                .mapToLong(view::count)
+                .sum();
     }
 
     private void delete(List<Long> numbers) {
@@ -163,10 +212,12 @@ public final class Reaper implements ControlLoop {
                     .forEach(task -> deletable.add(task.number()));
             return;
         }
-        long limit = limit(view, service.spec());
-        if (limit < 0 || service.spec().mode().isJob()) {
+        if (service.spec().mode().isJob()) {
             return;
         }
+        // the restart supervisor counts attempts in this history
+        long attempts = service.spec().task().restart().maxAttempts();
+        long limit = attempts > 0 ? attempts + 1 : kept;
         Map<SlotKey, List<Task>> histories = new HashMap<>();
         for (Task task : view.tasksOf(id)) {
             if (slots.contains(slot(task))) {
@@ -187,16 +238,6 @@ public final class Reaper implements ControlLoop {
                 .sorted(AGE)
                 .limit(tooMany)
                 .forEach(task -> deletable.add(task.number()));
-    }
-
-    /// How many tasks a slot keeps, the live one included. The restart supervisor counts attempts in this history.
-    private static long limit(View view, ServiceSpec spec) {
-        long attempts = spec.task().restart().maxAttempts();
-        if (attempts > 0) {
-            return attempts + 1;
-        }
-        Cluster cluster = view.cluster();
-        return (cluster == null ? ClusterSpec.DEFAULT : cluster.spec()).taskHistoryRetentionLimit();
     }
 
     @Override

@@ -60,7 +60,7 @@ class ServiceOpsTest {
         ServiceId web = small.create(Specs.replicated("web", 70));
 
         assertThatThrownBy(() -> small.create(Specs.replicated("api", 1)))
-                .hasMessageEndingWith(
+                .hasMessageContaining(
                         "the managers' memory holds 100 tasks in all: service api can have 0, not 1")
                 .hasFieldOrPropertyWithValue("code", ControlProblem.TOO_MANY_TASKS);
         assertThatThrownBy(() ->

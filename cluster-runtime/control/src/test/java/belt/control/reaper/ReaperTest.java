@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.control.Specs;
 import belt.control.SteppedCluster;
+import belt.control.loop.LoopDriver;
+import belt.control.loop.Outbox;
+import belt.control.ops.TaskCapacity;
 import belt.model.NodeId;
 import belt.model.ServiceId;
 import belt.model.TaskState;
@@ -74,5 +77,40 @@ class ReaperTest {
         cluster.pass(Duration.ofSeconds(1));
         assertThat(cluster.tasks(web)).isEmpty();
         assertThat(cluster.node(node).usable()).isTrue();
+    }
+
+    @Test
+    void slotsKeepFewerTasksThanWouldFillTheManagersMemory() {
+        cluster.join(Specs.node("node1"));
+        lead();
+        ServiceId web = cluster.create(Specs.replicated("web", 2));
+        cluster.settle();
+        for (int i = 0; i < 6; i++) {
+            cluster.running(web).forEach(task -> cluster.end(task, TaskState.FAILED));
+            cluster.pass(Duration.ofSeconds(30));
+        }
+        var outbox = new Outbox(cluster.log);
+        var small =
+                new LoopDriver(
+                        new Reaper(outbox, cluster.clock, new TaskCapacity(10)),
+                        outbox,
+                        cluster.store,
+                        cluster.clock);
+        Runnable reap =
+                () -> {
+                    for (int i = 0; i < 2; i++) {
+                        cluster.step(small);
+                        cluster.pass(Duration.ofSeconds(1));
+                    }
+                };
+        reap.run();
+        assertThat(cluster.tasks(web)).hasSize(10);
+
+        cluster.create(Specs.replicated("db", 3));
+        cluster.settle();
+        reap.run();
+
+        assertThat(cluster.tasks(web)).hasSize(4);
+        assertThat(cluster.running(web)).hasSize(2);
     }
 }
