@@ -55,7 +55,7 @@ final class SpareMemory implements Runnable {
                 idle = busy ? 0 : idle + 1;
                 boolean grown =
                         runtime.totalMemory() > settled + Math.max(settled / 4, SMALL_BYTES);
-                boolean due = idle % REPEAT_INTERVALS == 0 && settled < LARGE_BYTES;
+                boolean due = idle % REPEAT_INTERVALS == 0 && settled < 2 * SMALL_BYTES;
                 if (idle == IDLE_INTERVALS || (idle > IDLE_INTERVALS && (grown || due))) {
                     giveBack();
                     settled = runtime.totalMemory();
