@@ -60,8 +60,8 @@ class ServiceOpsTest {
         ServiceId web = small.create(Specs.replicated("web", 70));
 
         assertThatThrownBy(() -> small.create(Specs.replicated("api", 1)))
-                .hasMessageContaining(
-                        "the managers' memory holds 100 tasks in all: service api can have 0, not 1")
+                .hasMessageEndingWith(
+                        "the managers' memory holds 100 tasks in all: service api can have 0, not 1; see belt help control.too-many-tasks")
                 .hasFieldOrPropertyWithValue("code", ControlProblem.TOO_MANY_TASKS);
         assertThatThrownBy(() ->
                         small.update(
