@@ -38,6 +38,10 @@ final class SpareMemory implements Runnable {
     private static final String MAX_FREE = "MaxHeapFreeRatio";
 
     private final Runtime runtime = Runtime.getRuntime();
+    private final HotSpotDiagnosticMXBean options =
+            ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    private final String usualMinFree = options.getVMOption(MIN_FREE).getValue();
+    private final String usualMaxFree = options.getVMOption(MAX_FREE).getValue();
     private boolean roomy;
 
     /// Keeps the compiler from leaving the allocation out.
@@ -103,14 +107,13 @@ final class SpareMemory implements Runnable {
         }
     }
 
-    /// Sets how much of the heap stays free after marking, in percent: as bin/beltd does, or enough for marking to be rare.
+    /// Sets how much of the heap stays free after marking, in percent: as at the start, or enough for marking to be rare.
     private void leaveRoom(boolean much) {
         if (much != roomy) {
             roomy = much;
-            var options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-            options.setVMOption(MIN_FREE, "15"); // it must never be above the other
-            options.setVMOption(MAX_FREE, much ? "70" : "30");
-            options.setVMOption(MIN_FREE, much ? "60" : "15");
+            options.setVMOption(MIN_FREE, "0"); // it must never be above the other
+            options.setVMOption(MAX_FREE, much ? "70" : usualMaxFree);
+            options.setVMOption(MIN_FREE, much ? "60" : usualMinFree);
         }
     }
 }
