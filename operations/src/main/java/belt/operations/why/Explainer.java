@@ -18,6 +18,7 @@ import belt.operations.invocation.Risks;
 import belt.operations.route.RouteState;
 import belt.operations.route.RouteStates;
 import belt.operations.service.JobRun;
+import belt.operations.service.TaskName;
 import belt.operations.state.StateProblem;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -26,19 +27,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Finds the service, task or node that a name means, and asks the cluster what keeps it from working.
 public final class Explainer {
-    /// `web.2`, or `agent.NODE-ID` of a global service; as `belt logs` prints it, the task's id follows.
-    private static final Pattern SLOT = Pattern.compile("([^.]+)\\.([^.]+)(?:\\.(\\w+))?");
-
     /// For a node, the scheduler is asked about so many incomplete services.
     private static final int MAX_SERVICES = 20;
 
@@ -150,14 +145,10 @@ public final class Explainer {
     }
 
     private Optional<TaskSummary> findInSlot(String name) {
-        Matcher parts = SLOT.matcher(name);
-        if (!parts.matches()) {
-            return Optional.empty();
-        }
-        String id = Objects.requireNonNullElse(parts.group(3), "");
-        return findService(parts.group(1)).stream()
-                .flatMap(service -> inSlot(service, parts.group(2)).stream())
-                .filter(task -> task.id().startsWith(id))
+        return TaskName.find(name).stream()
+                .flatMap(slot ->
+                        findService(slot.service()).stream()
+                                .flatMap(service -> slot.tasks(client, service).stream()))
                 .max(Comparator.comparing(TaskSummary::createdAt));
     }
 
@@ -268,7 +259,8 @@ public final class Explainer {
 
     private Explanation task(TaskSummary task) {
         ServiceSummary service = client.requireService(task.serviceId());
-        var ofSlot = new TaskSummary.Sample(inSlot(service, slot(task)), Map.of());
+        var slot = new TaskName(service.name(), TaskName.slotOf(task), "");
+        var ofSlot = new TaskSummary.Sample(slot.tasks(client, service), Map.of());
         String error = Reasons.hasFailed(task) ? Reasons.error(task) : "";
         return ofTasks("task", name(task), task.state().word() + on(task) + error, service, ofSlot);
     }
@@ -425,21 +417,9 @@ public final class Explainer {
         return client.tasks(Map.of("node", List.of(node)));
     }
 
-    /// @param slot a number, or a node's id
-    private List<TaskSummary> inSlot(ServiceSummary service, String slot) {
-        long number = slot.matches("\\d{1,18}") ? Long.parseLong(slot) : 0;
-        return client.tasks(Map.of("service", List.of(service.id())), number, number).stream()
-                .filter(task -> slot(task).equals(slot))
-                .toList();
-    }
-
-    private static String slot(TaskSummary task) {
-        return task.slot() > 0 ? Long.toString(task.slot()) : task.nodeId();
-    }
-
     private String name(TaskSummary task) {
         return findService(task.serviceId())
-                .map(service -> service.name() + "." + slot(task))
+                .map(service -> service.name() + "." + TaskName.slotOf(task))
                 .orElse(task.id());
     }
 

@@ -11,21 +11,16 @@ import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
+import belt.operations.service.TaskName;
 import belt.operations.state.StateProblem;
 import java.io.PrintStream;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// `belt logs`, and `belt service logs` as docker has it.
 final class Logs implements Command {
-    private static final Pattern IN_SLOT = Pattern.compile("(.+)\\.(\\d{1,9})");
-
     private final String name;
     private final Opt<Boolean> follow =
             Opt.flag("-f, --follow").help("continue with what is printed next");
@@ -96,21 +91,12 @@ final class Logs implements Command {
 
     /// `web.2`: the newest task of that slot.
     private static Optional<TaskSummary> findInSlot(ClusterClient client, String name) {
-        Matcher parts = IN_SLOT.matcher(name);
-        if (!parts.matches()) {
-            return Optional.empty();
-        }
-        long slot = Long.parseLong(parts.group(2));
-        return client.findService(parts.group(1)).stream()
-                .flatMap(service ->
-                        client.tasks(Map.of("service", List.of(service.id())), slot, slot).stream())
-                .filter(task ->
-                        task.slot() == slot
-                                && !task.nodeId().isEmpty()
-                                && !task.desired().equals("ready"))
-                .max(
-                        Comparator.comparing(
-                                task -> Instant.parse(task.document().text("CreatedAt"))));
+        return TaskName.find(name).stream()
+                .flatMap(slot ->
+                        client.findService(slot.service()).stream()
+                                .flatMap(service -> slot.tasks(client, service).stream()))
+                .filter(task -> !task.nodeId().isEmpty() && !task.desired().equals("ready"))
+                .max(Comparator.comparing(TaskSummary::createdAt));
     }
 
     /// `web.1.k2j5q0x8y1ab@node1`, looked up once a task.
@@ -131,10 +117,9 @@ final class Logs implements Command {
                 TaskSummary task = client.requireTask(taskId);
                 ServiceSummary service = client.requireService(task.serviceId());
                 NodeSummary node = client.requireNode(task.nodeId());
-                String slot = task.slot() > 0 ? Long.toString(task.slot()) : task.nodeId();
                 return service.name()
                         + "."
-                        + slot
+                        + TaskName.slotOf(task)
                         + "."
                         + TaskTable.id(taskId, false)
                         + "@"

@@ -17,6 +17,7 @@ import belt.core.ShellWords;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
 import belt.operations.api.SwarmProblem;
+import belt.operations.service.TaskName;
 import belt.operations.ssh.Login;
 import belt.operations.state.ClusterState;
 import belt.operations.state.StateProblem;
@@ -244,31 +245,25 @@ final class Exec implements Command {
     /// @return empty if there is neither
     /// @throws BeltException.NotFound if no task of the service runs
     private static Optional<TaskSummary> task(ClusterClient client, String name) {
-        int dot = name.lastIndexOf('.');
-        boolean numbered = dot > 0 && name.substring(dot + 1).matches("\\d{1,9}");
-        Optional<ServiceSummary> service = client.findService(name);
-        long slot = 0;
-        if (service.isEmpty() && numbered) {
-            service = client.findService(name.substring(0, dot));
-            slot = Long.parseLong(name.substring(dot + 1));
-        }
-        if (service.isEmpty()) {
+        Optional<TaskName> slot = TaskName.find(name);
+        String wanted = slot.map(TaskName::service).orElse(name);
+        ServiceSummary service = client.findService(wanted).orElse(null);
+        if (service == null) {
             return byId(client, name);
         }
-        long wanted = slot;
         List<TaskSummary> tasks =
-                wanted == 0
-                        ? client.tasks(service.get(), Map.of()).tasks()
-                        : client.tasks(
-                                Map.of("service", List.of(service.get().id())), wanted, wanted);
+                slot.map(each -> each.tasks(client, service))
+                        .orElseGet(() -> client.tasks(service, Map.of()).tasks());
+        if (tasks.isEmpty() && slot.filter(each -> !each.slot().matches("\\d+")).isPresent()) {
+            return Optional.empty(); // such as the machine web.example
+        }
         return tasks.stream()
                 .filter(TaskSummary::running)
-                .filter(task -> wanted == 0 || task.slot() == wanted)
                 .min(Comparator.comparingLong(TaskSummary::slot))
                 .or(() -> {
                     throw new BeltException.NotFound(
                                     StateProblem.NO_MATCH, "no task of " + name + " runs")
-                            .withRemedy("belt service ps " + name.replaceFirst("\\.\\d+$", ""));
+                            .withRemedy("belt service ps " + wanted);
                 });
     }
 
