@@ -381,7 +381,8 @@ final class NodePlanner {
     /// @param edited whether the machine had another configuration, from belt or edited by hand
     private void startBeltd(String applied, boolean edited) {
         boolean runs = facts.beltd().running();
-        boolean asWanted = !edited && facts.beltd().applied().equals(applied);
+        boolean asWanted =
+                !edited && !spec.software().restart() && facts.beltd().applied().equals(applied);
         boolean enabled = !systemd || facts.beltd().unitEnabled();
         if (runs && asWanted && enabled) {
             return;

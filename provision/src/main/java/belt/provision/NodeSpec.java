@@ -44,12 +44,14 @@ public record NodeSpec(
     /// @param bundles the source of its node bundle
     /// @param supervision the supervisor of its daemons
     /// @param images images that its engine must have
+    /// @param restart whether beltd starts anew even if nothing of it changes
     public record Software(
             Optional<SystemRelease> system,
             EngineSpec engine,
             BundleSource bundles,
             Supervision supervision,
-            List<ImageArchive> images) {
+            List<ImageArchive> images,
+            boolean restart) {
         public Software {
             images = List.copyOf(images);
         }
@@ -60,7 +62,7 @@ public record NodeSpec(
                 BundleSource bundles,
                 Supervision supervision,
                 List<ImageArchive> images) {
-            this(Optional.empty(), engine, bundles, supervision, images);
+            this(Optional.empty(), engine, bundles, supervision, images, false);
         }
     }
 

@@ -156,6 +156,29 @@ class NodePlannerTest {
                         "restart beltd under belt's supervisor");
     }
 
+    @Test
+    void restartsAnUnchangedBeltdOnRequest() {
+        NodeSpec usual = spec();
+        var software =
+                new NodeSpec.Software(
+                        Optional.empty(), engine, bundles, Supervision.AUTO, images, true);
+        var asked =
+                new NodeSpec(
+                        usual.name(),
+                        usual.network(),
+                        usual.labels(),
+                        software,
+                        usual.kernel(),
+                        tls);
+
+        Plan plan =
+                new NodePlanner(RENDERER, converged(new TestFacts()).build(), asked, "root")
+                        .plan()
+                        .plan();
+
+        assertThat(summaries(plan)).first().isEqualTo("restart beltd under belt's supervisor");
+    }
+
     /// Converts a plan's writes to facts, as if it had been executed.
     private TestFacts converged(TestFacts facts) {
         Plan plan = plan(facts);

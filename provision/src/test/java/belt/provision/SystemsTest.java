@@ -136,7 +136,8 @@ class SystemsTest {
                                                         "1.0",
                                                         arch)),
                                 NodeSpec.Supervision.AUTO,
-                                List.of()),
+                                List.of(),
+                                false),
                         new SysctlProfile(3, 100),
                         NodeSpec.TlsSource.none());
         return new NodePlanner(new NodeFileRenderer(), facts.build(), spec, "root")

@@ -330,6 +330,16 @@ class NetworksIT extends SharedCluster {
                 .hasSize(3);
         assertThat(operator.belt("ls", "-o", "jsonpath={.items[*].size}").succeeds().out())
                 .contains("1100mb");
+        // a quarter of the new size
+        assertThat(
+                        operator.belt(
+                                        "ssh",
+                                        "manager1",
+                                        "--",
+                                        "cat /proc/[0-9]*/cmdline 2>/dev/null | grep -ao -- '-Xmx[0-9]*m'")
+                                .succeeds()
+                                .out())
+                .contains("-Xmx275m");
     }
 
     private List<String> runningTasks() throws Exception {

@@ -63,6 +63,7 @@ public final class NodeProvisioning {
     private boolean freshCertificates;
     private boolean hello;
     private boolean keepVersions;
+    private boolean restart;
     private boolean serversRun;
     private Optional<SystemRelease> system = Optional.empty();
     private Map<String, SystemRelease> systems = Map.of();
@@ -84,6 +85,12 @@ public final class NodeProvisioning {
     /// Leaves each node the version of beltd that it has.
     public NodeProvisioning keepingVersions(boolean wanted) {
         keepVersions = wanted;
+        return this;
+    }
+
+    /// Restarts beltd also where nothing of it changes.
+    public NodeProvisioning restarting(boolean wanted) {
+        restart = wanted;
         return this;
     }
 
@@ -327,7 +334,8 @@ public final class NodeProvisioning {
                                 : new NodeSpec.EngineSpec.None(),
                         keepVersions ? bundles.keepingInstalled() : bundles,
                         NodeSpec.Supervision.AUTO,
-                        getsHello(machine) ? images : List.of()),
+                        getsHello(machine) ? images : List.of(),
+                        restart),
                 SysctlProfile.ofCluster(nodes),
                 certificate);
     }

@@ -92,7 +92,7 @@ record MachineSteps(ClusterContext clusterContext, Progress progress) {
     Step recover(
             Set<String> members, BiPredicate<Batch, Machine> chosen, Predicate<Machine> others) {
         return batch -> {
-            var waiter = new RecoveryWaiter(clusterContext, progress, false);
+            var waiter = new RecoveryWaiter(clusterContext, progress, RecoveryWaiter.Daemon.KEPT);
             Predicate<Machine> back = each -> chosen.test(batch, each);
             Predicate<Machine> member = each -> members.contains(each.name());
             waiter.asNodes(
@@ -110,8 +110,12 @@ record MachineSteps(ClusterContext clusterContext, Progress progress) {
     ///
     /// @param member whether a machine is a node of the cluster
     Step updateDaemon(Predicate<Machine> member) {
+        return updateDaemon(member, RecoveryWaiter.Daemon.UPDATED);
+    }
+
+    Step updateDaemon(Predicate<Machine> member, RecoveryWaiter.Daemon daemon) {
         return batch -> {
-            var waiter = new RecoveryWaiter(clusterContext, progress, true);
+            var waiter = new RecoveryWaiter(clusterContext, progress, daemon);
             waiter.asNodes(latest(batch.machines(member.negate()))).forEach(batch::fail);
             waiter.keepingTasks(latest(batch.machines(member))).forEach(batch::fail);
         };

@@ -78,7 +78,14 @@ public record ManagerUpgrade(ClusterContext clusterContext, Progress progress, S
                         new MachineOperations(clusterContext, stage).start(List.of(machine)),
                         "did not start");
             }
-            new MachineSteps(clusterContext, stage).updateDaemon(_ -> true).run(batch);
+            boolean grewRunning = step.change() != null && !step.change().down();
+            new MachineSteps(clusterContext, stage)
+                    .updateDaemon(
+                            _ -> true,
+                            grewRunning
+                                    ? RecoveryWaiter.Daemon.RESTARTED
+                                    : RecoveryWaiter.Daemon.UPDATED)
+                    .run(batch);
         } catch (BeltException e) {
             batch.fail(step.machine().name(), e);
         }

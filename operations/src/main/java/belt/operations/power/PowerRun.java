@@ -21,7 +21,10 @@ public record PowerRun(ClusterContext clusterContext, Progress progress) {
             throws InterruptedException {
         boolean restart = change == PowerChange.RESTART;
         Set<String> members =
-                restart ? new RecoveryWaiter(clusterContext, progress, false).members() : Set.of();
+                restart
+                        ? new RecoveryWaiter(clusterContext, progress, RecoveryWaiter.Daemon.KEPT)
+                                .members()
+                        : Set.of();
         var steps = new MachineSteps(clusterContext, progress);
         Predicate<Machine> noNode =
                 each ->

@@ -29,8 +29,16 @@ import java.util.stream.Collectors;
 ///
 /// @param clusterContext the cluster
 /// @param progress shows how far each machine is
-/// @param upgrades whether nodes get this belt's beltd; otherwise they keep theirs
-record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean upgrades) {
+/// @param daemon what becomes of the nodes' beltd
+record RecoveryWaiter(ClusterContext clusterContext, Progress progress, Daemon daemon) {
+    enum Daemon {
+        KEPT,
+        /// They get this belt's.
+        UPDATED,
+        /// The same, and one that is up to date starts anew: its heap follows the memory that it finds at its start.
+        RESTARTED
+    }
+
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /// Provisions machines again, so that their daemons receive what the provider changed (addresses).
@@ -43,7 +51,8 @@ record RecoveryWaiter(ClusterContext clusterContext, Progress progress, boolean 
         }
         for (var outcome :
                 new NodeProvisioning(clusterContext, progress)
-                        .keepingVersions(!upgrades)
+                        .keepingVersions(daemon == Daemon.KEPT)
+                        .restarting(daemon == Daemon.RESTARTED)
                         .provision(machines)) {
             if (outcome instanceof Outcome.Failed<?>(var name, var problem)) {
                 failed.put(name, problem);

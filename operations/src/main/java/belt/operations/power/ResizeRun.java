@@ -21,7 +21,10 @@ public record ResizeRun(ClusterContext clusterContext, Progress progress) {
     public void run(ResizeOrder order) throws InterruptedException {
         boolean anyDown = order.groups().stream().flatMap(List::stream).anyMatch(Change::down);
         Set<String> members =
-                anyDown ? new RecoveryWaiter(clusterContext, progress, false).members() : Set.of();
+                anyDown
+                        ? new RecoveryWaiter(clusterContext, progress, RecoveryWaiter.Daemon.KEPT)
+                                .members()
+                        : Set.of();
         List<Outcome<Machine>> outcomes =
                 new RollingOperation(clusterContext, progress)
                         .run(order.groups(), Change::machine, group -> steps(group, members));

@@ -15,7 +15,8 @@ import java.util.Set;
 public record RollingNodeUpdate(ClusterContext clusterContext, Progress progress) {
     /// @return one outcome a machine, except for those not tried because the previous one did not come back
     public List<Outcome<Machine>> run(List<Machine> machines) throws InterruptedException {
-        Set<String> members = new RecoveryWaiter(clusterContext, progress, true).members();
+        Set<String> members =
+                new RecoveryWaiter(clusterContext, progress, RecoveryWaiter.Daemon.KEPT).members();
         var steps = new MachineSteps(clusterContext, progress);
         return new RollingOperation(clusterContext, progress)
                 .run(
