@@ -897,7 +897,7 @@ public final class ClusterClient implements AutoCloseable {
     /// @param filters as in the API: `type`, `event`, …
     public EventStream events(Map<String, List<String>> filters, EventStream.Span span) {
         String query = (filters(filters) + span.query()).replaceFirst("^&", "?");
-        return new EventStream(wire.stream("/events" + query), place());
+        return new EventStream(wire.open("/events" + query), place());
     }
 
     /// The latest changes that somebody asked for, the oldest first.

@@ -1,5 +1,6 @@
 package belt.client;
 
+import belt.client.link.Connection;
 import belt.core.BeltException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -60,12 +61,21 @@ public final class EventStream implements AutoCloseable {
     private final InputStream in;
     private final BufferedReader lines;
     private final String place;
+    private final String completeSince;
     private volatile boolean closed;
 
-    EventStream(InputStream in, String place) {
-        this.in = in;
+    EventStream(Connection.Answer answer, String place) {
+        this.in = answer.body();
+        this.completeSince = answer.header("belt-events-since");
         this.lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
         this.place = place;
+    }
+
+    /// The time from which the manager has all events, if that is later than the one that was asked for.
+    public Optional<Instant> findCompleteSince() {
+        return completeSince.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Instant.parse(completeSince));
     }
 
     /// The next event; empty at the end.

@@ -181,10 +181,15 @@ final class Wire implements AutoCloseable {
 
     /// Requests an endless stream. Closing it ends the request.
     InputStream stream(String path) {
-        return atAManager(node -> node.streamHere(path));
+        return open(path).body();
     }
 
-    private InputStream streamHere(String path) {
+    /// As {@link #stream}, with the response's head.
+    Connection.Answer open(String path) {
+        return atAManager(node -> node.openHere(path));
+    }
+
+    private Connection.Answer openHere(String path) {
         Connection connection = connect(usual);
         try {
             Connection.Answer answer =
@@ -195,7 +200,8 @@ final class Wire implements AutoCloseable {
                 throw ApiFailure.of(answer.status(), bytes, place());
             }
             connection.waitForEver();
-            return new OwningStream(answer.body(), connection);
+            return new Connection.Answer(
+                    answer.status(), answer.headers(), new OwningStream(answer.body(), connection));
         } catch (IOException e) {
             connection.close();
             throw lost(e);

@@ -181,7 +181,7 @@ public final class BoardFeed implements AutoCloseable {
         var span = new EventStream.Span(clock.instant().minus(Duration.ofHours(1)), null);
         do {
             try {
-                new EventFeed(apis).follow(FILTERS, span, this::add);
+                new EventFeed(apis).follow(FILTERS, span, _ -> {}, this::add);
                 span = EventStream.Span.FROM_NOW;
             } catch (BeltException _) {
                 // another manager is asked next; the overview tells if none answers

@@ -7,6 +7,7 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.operations.api.Apis;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -32,10 +33,15 @@ public final class EventFeed {
 
     /// Passes events on until the manager ends them.
     ///
+    /// @param gap is told from when on the manager has all events, if earlier ones were asked for
     /// @return false if the manager was lost instead
     public boolean follow(
-            Map<String, List<String>> filters, EventStream.Span span, Consumer<Event> each) {
+            Map<String, List<String>> filters,
+            EventStream.Span span,
+            Consumer<Instant> gap,
+            Consumer<Event> each) {
         try (EventStream stream = manager.client().events(filters, span)) {
+            stream.findCompleteSince().ifPresent(gap);
             Thread watchdog = Thread.ofVirtual().name("events watchdog").start(() -> watch(stream));
             try {
                 for (var event = stream.next(); event.isPresent(); event = stream.next()) {

@@ -68,7 +68,14 @@ final class Events implements Command {
         Apis apis = Apis.watching(call.invocation(), call.cluster());
         var feed = new EventFeed(apis);
         Consumer<Event> print = printer(call).andThen(_ -> call.io().out().flush());
-        while (!feed.follow(filters(call.get(filter)), span, print)) {
+        Consumer<Instant> gap =
+                at ->
+                        call.out()
+                                .warn(
+                                        "events before "
+                                                + at.truncatedTo(ChronoUnit.SECONDS)
+                                                + " are missing: a manager keeps the latest 1,000 since its start; belt history has older changes");
+        while (!feed.follow(filters(call.get(filter)), span, gap, print)) {
             span = new EventStream.Span(null, span.until());
             if (Thread.interrupted()) {
                 throw new InterruptedException();

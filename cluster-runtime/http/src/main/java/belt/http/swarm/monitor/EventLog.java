@@ -4,6 +4,7 @@ import belt.core.Deadline;
 import belt.core.group.GroupLabels;
 import belt.http.swarm.node.InfoApi;
 import belt.http.swarm.node.LocalNode;
+import belt.model.Cluster;
 import belt.store.Change;
 import belt.store.Store;
 import belt.store.View;
@@ -28,6 +29,9 @@ public final class EventLog implements Runnable {
     /// An event is stamped up to this much after it happened.
     static final Duration PERIOD = Duration.ofMillis(250);
 
+    /// A log that begins so soon after the cluster counts as complete.
+    private static final Duration FOUNDING = Duration.ofMinutes(1);
+
     /// An event and when this manager saw it.
     record Entry(Instant at, ClusterEvent event) {}
 
@@ -36,6 +40,7 @@ public final class EventLog implements Runnable {
     private final Deque<Entry> entries = new ArrayDeque<>();
     private @Nullable Watch watch;
     private @Nullable Store followed;
+    private Instant completeSince = Instant.EPOCH;
 
     public EventLog(LocalNode local, InstantSource clock) {
         this.local = local;
@@ -62,11 +67,18 @@ public final class EventLog implements Runnable {
         Store store = InfoApi.store(standing).orElse(null);
         if (!Objects.equals(store, followed)) {
             followed = store;
-            replace(store == null ? null : store.watch(_ -> {}, ClusterEvent.kinds(false)));
+            replace(store == null ? null : store.watch(this::begin, ClusterEvent.kinds(false)));
         }
         if (store != null) {
             store.read(view -> collect(view, standing instanceof LocalNode.Standing.Leading));
         }
+    }
+
+    private synchronized void begin(View view) {
+        Instant now = clock.instant();
+        Cluster cluster = view.cluster();
+        boolean founded = cluster == null || cluster.meta().createdAt().plus(FOUNDING).isAfter(now);
+        completeSince = founded ? Instant.EPOCH : now;
     }
 
     private void replace(@Nullable Watch next) {
@@ -98,12 +110,20 @@ public final class EventLog implements Runnable {
     private void dropOldest() {
         Iterator<Entry> oldest = entries.iterator();
         for (int i = 0; i < KEPT_DECISIONS; i++) {
-            if (!oldest.next().event().type().equals(GroupLabels.EVENT)) {
+            Entry entry = oldest.next();
+            if (!entry.event().type().equals(GroupLabels.EVENT)) {
+                completeSince = entry.at();
                 oldest.remove();
                 return;
             }
         }
-        entries.remove();
+        Instant at = entries.remove().at();
+        completeSince = at.isAfter(completeSince) ? at : completeSince;
+    }
+
+    /// Earlier events may be missing: they were pushed out, or this manager has not seen them.
+    synchronized Instant completeSince() {
+        return completeSince;
     }
 
     /// All events up to the state of the view, the oldest first.

@@ -60,6 +60,10 @@ public final class EventsApi {
         Optional<Instant> until = LogTime.parse(exchange.query().text("until"));
         EventFilter filter = EventFilter.of(exchange);
         Optional<Store> store = InfoApi.store(local.standing());
+        Instant complete = log.completeSince();
+        if (store.isPresent() && since.filter(complete::isAfter).isPresent()) {
+            exchange.with("Belt-Events-Since", complete.toString());
+        }
         Thread writer = Thread.currentThread();
         exchange.whenClientGone(writer::interrupt);
         Engine.Line out = wholeLines(exchange.stream(200, "application/json"));

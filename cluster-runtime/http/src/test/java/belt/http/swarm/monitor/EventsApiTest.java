@@ -142,4 +142,34 @@ class EventsApiTest {
                 .containsEntry("state.old", "down")
                 .containsEntry("state.new", "ready");
     }
+
+    @Test
+    void aClientIsToldIfEventsThatItAsksForWerePushedOut() throws Exception {
+        log.refresh();
+        change(1_010, Availability.DRAIN);
+        for (int i = 0; i < 1_000; i++) {
+            change(1_020, i % 2 == 0 ? Availability.PAUSE : Availability.ACTIVE);
+        }
+        try (ApiServer _ = serve();
+                RawClient early = ask("since=1005&until=1006");
+                RawClient late = ask("since=1015&until=1016")) {
+            assertThat(early.rest()).contains("Belt-Events-Since: " + Instant.ofEpochSecond(1_010));
+            assertThat(late.rest()).contains("200 OK").doesNotContain("Belt-Events-Since");
+        }
+    }
+
+    @Test
+    void aManagerThatHasRestartedDoesNotClaimToKnowWhatCameBefore() {
+        Instant founded =
+                cluster.store()
+                        .read(view -> Objects.requireNonNull(view.cluster()).meta().createdAt());
+        now.set(founded.plusSeconds(1));
+        log.refresh();
+        var restarted = new EventLog(cluster, clock);
+        now.set(founded.plusSeconds(3_600));
+        restarted.refresh();
+
+        assertThat(log.completeSince()).isEqualTo(Instant.EPOCH);
+        assertThat(restarted.completeSince()).isEqualTo(now.get());
+    }
 }
