@@ -22,6 +22,7 @@ import belt.operations.invocation.Reporter;
 import belt.operations.ssh.ApiRoutes;
 import belt.operations.state.ClusterState;
 import belt.operations.state.SecretWords;
+import belt.pki.curve.QuickCurve;
 import belt.provider.IpAddress;
 import belt.provider.Machine;
 import belt.provider.MachineState;
@@ -220,6 +221,7 @@ public final class Apis implements Connections.Kept {
     /// The operator's certificate, renewed where more than half of its life has passed and the CA's key is at hand.
     public synchronized Credentials credentials() {
         if (credentials == null) {
+            QuickCurve.register();
             Credentials read = hasCertificate() ? stored() : null;
             if (read == null || aged(read.certificate())) {
                 read = renewed(read);
@@ -261,11 +263,7 @@ public final class Apis implements Connections.Kept {
     private boolean aged(X509Certificate certificate) {
         Instant from = certificate.getNotBefore().toInstant();
         Instant until = certificate.getNotAfter().toInstant();
-        return invocation
-                .environment()
-                .clock()
-                .instant()
-                .isAfter(from.plus(Duration.between(from, until).dividedBy(2)));
+        return invocation.environment().clock().instant().isAfter(ClusterKeys.halfway(from, until));
     }
 
     /// A manager to ask about the cluster. If it is demoted, its client asks another one.
@@ -474,7 +472,7 @@ public final class Apis implements Connections.Kept {
             throws InterruptedException {
         List<Machine> asked = findOwnNode().map(List::of).orElse(machines);
         return new FirstResponder<Reached>(machine -> pinged(machine, patience), Reached::rank)
-                .run(asked, HEAD_START.dividedBy(2));
+                .run(asked, Duration.ofMillis(HEAD_START.toMillis() / 2));
     }
 
     /// Once for each command.

@@ -10,6 +10,7 @@ import belt.pki.Operator;
 import belt.pki.OperatorCa;
 import belt.pki.OperatorRole;
 import belt.pki.Pem;
+import belt.pki.curve.QuickCurve;
 import belt.provision.ssh.key.SshKeyPair;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +49,7 @@ public final class ClusterKeys {
 
     /// Those in the folder; for a personal folder, those that the cluster lends.
     public static ClusterKeys of(Invocation invocation, ClusterState cluster) {
+        QuickCurve.register();
         return new ClusterKeys(
                 cluster, invocation.environment().clock(), LentKeys.of(invocation, cluster));
     }
@@ -249,8 +251,7 @@ public final class ClusterKeys {
         Instant from = certificate.getNotBefore().toInstant();
         Instant until = certificate.getNotAfter().toInstant();
         Instant now = clock.instant();
-        return now.isAfter(from)
-                && now.isBefore(from.plus(Duration.between(from, until).dividedBy(2)));
+        return now.isAfter(from) && now.isBefore(halfway(from, until));
     }
 
     private void write(Path file, String text) {
@@ -262,5 +263,10 @@ public final class ClusterKeys {
                 CoreProblem.STATE_DAMAGED,
                 "key file " + file + " cannot be read or made: " + e.getMessage(),
                 e);
+    }
+
+    /// Without `Duration.dividedBy`: its first BigDecimal takes as long as the start of Java.
+    public static Instant halfway(Instant from, Instant until) {
+        return from.plusMillis(Duration.between(from, until).toMillis() / 2);
     }
 }
