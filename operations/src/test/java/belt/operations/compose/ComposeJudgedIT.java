@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /// Gives generated files to Docker Compose, to `docker stack deploy` and to belt. belt's reading for each tool must be that tool's, and
 /// {@link ComposeReader} announces where the two differ. `-Dbelt.seed=N -Dbelt.files=1` repeats one case.
-/// Each case stays in a folder below `target` with the tools' answers, which are used again while files and tools are the same.
+/// Each case stays in a folder beside the tools with their answers, which take a quarter of an hour and are used again while files and tools are the same.
 @Tag("full")
 class ComposeJudgedIT {
     private static final Path JUDGES = Path.of("/var/cache/belt-judges/bin");
@@ -36,7 +36,7 @@ class ComposeJudgedIT {
     /// What belt refuses by name although a tool takes it.
     private static final String REFUSALS = ".*(is published twice|one is enough|has two names).*";
 
-    private static final Path CASES = Path.of("target/compose-judged").toAbsolutePath();
+    private static final Path CASES = JUDGES.resolveSibling("compose-cases");
 
     private final List<String> differences = new ArrayList<>();
     private final Map<String, Integer> counts = new TreeMap<>();
