@@ -366,15 +366,23 @@ public final class Out implements Reporter {
     private <T> void table(View<T> view, List<T> items, boolean wide, int skipped) {
         List<Column<T>> columns = view.columns(wide);
         if (!io.terminals().out() && !style.alwaysAligned()) {
-            Table.tabbed(columns, items).stream().skip(skipped).forEach(this::line);
+            List<String> lines = Table.tabbed(columns, items);
+            print(lines.subList(skipped, lines.size()));
             return;
         }
         int width = wide ? 0 : io.columns().getAsInt();
         Table.Layout layout = Table.aligned(columns, items, width, style.outColours());
-        layout.lines().forEach(io.out()::println);
+        print(layout.lines());
         if (layout.hidden() > 0) {
             String columnsWord = layout.hidden() == 1 ? " column" : " columns";
             say("… " + layout.hidden() + columnsWord + " hidden, -o wide shows all");
+        }
+    }
+
+    /// In one write: a table may have thousands of lines.
+    private void print(List<String> lines) {
+        if (!lines.isEmpty()) {
+            io.out().println(String.join("\n", lines));
         }
     }
 }

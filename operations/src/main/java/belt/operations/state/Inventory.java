@@ -67,7 +67,8 @@ public final class Inventory {
 
     /// Whether it has no line, which is known without parsing any.
     public boolean isEmpty() {
-        return StateFiles.read(file).orElse("").isBlank();
+        byte[] bytes = StateFiles.readBytes(file).orElse(new byte[0]);
+        return (bytes.length == 0 || bytes[0] != '{') && StateFiles.read(file).orElse("").isBlank();
     }
 
     /// The other machines as an argument for a command; `PATTERN` if there are none yet.

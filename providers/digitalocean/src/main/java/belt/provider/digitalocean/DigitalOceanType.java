@@ -19,12 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /// `--driver digitalocean`: DigitalOcean, and clouds that implement its API.
 public final class DigitalOceanType implements ProviderType {
-    /// Per second since 2026, at least a minute and a cent, at most 28 days per month.
-    private static final Billing BILLING =
-            Billing.BY_THE_SECOND
-                    .withSmallest(new BigDecimal("0.01"))
-                    .withLongestMonth(Duration.ofDays(28));
-
     /// Less than 64 KiB, according to the vendor.
     static final int USER_DATA_BYTES = 65_535;
 
@@ -66,9 +60,13 @@ public final class DigitalOceanType implements ProviderType {
         return List.of();
     }
 
+    /// Per second since 2026, at least a minute and a cent, at most 28 days per month. No constant: every command loads
+    /// this class, and the first BigDecimal takes as long as the start of Java.
     @Override
     public Billing billing() {
-        return BILLING;
+        return Billing.BY_THE_SECOND
+                .withSmallest(new BigDecimal("0.01"))
+                .withLongestMonth(Duration.ofDays(28));
     }
 
     @Override

@@ -20,9 +20,6 @@ public final class HetznerType implements ProviderType {
     static final String NAME = "hetzner";
     static final int USER_DATA_BYTES = 32 << 10;
 
-    /// Each started hour, up to the monthly price, which about 26 days reach.
-    private static final Billing BILLING = Billing.HOURLY.withLongestMonth(Duration.ofDays(26));
-
     @Override
     public String name() {
         return NAME;
@@ -62,9 +59,10 @@ public final class HetznerType implements ProviderType {
         return List.of();
     }
 
+    /// Each started hour, up to the monthly price, which about 26 days reach.
     @Override
     public Billing billing() {
-        return BILLING;
+        return Billing.HOURLY.withLongestMonth(Duration.ofDays(26));
     }
 
     @Override
