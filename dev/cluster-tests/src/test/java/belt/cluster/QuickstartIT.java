@@ -109,7 +109,7 @@ class QuickstartIT extends SharedCluster {
                 .contains("broken does not run: ")
                 .contains("3 attempts on ")
                 .contains("log: no database")
-                .contains("try:  belt service ps broken");
+                .contains("try:  belt why broken");
         operator.belt("service", "rm", "-y", "broken").succeeds();
     }
 
