@@ -3,6 +3,7 @@ package belt.operations.creation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
 /// name can be used again. See docs/design/providers.md for what this test was seen to find.
 class CreationPropertyTest {
     private static final int SEEDS = Integer.getInteger("belt.creation.seeds", 500);
+    private static final int QUICK_SEEDS = 100;
 
     @TempDir(factory = InMemory.class)
     Path folder;
@@ -33,7 +35,17 @@ class CreationPropertyTest {
 
     @Test
     void whatWasAskedForIsRecordedAndExistsAfterResumeOrRollback() throws Exception {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        check(0, QUICK_SEEDS);
+    }
+
+    @Tag("full")
+    @Test
+    void theSameHoldsForMoreSeeds() throws Exception {
+        check(QUICK_SEEDS, SEEDS);
+    }
+
+    private void check(long from, long to) throws Exception {
+        for (long seed = from; seed < to; seed++) {
             try {
                 new CreationWorld(seed, folder.resolve("s" + seed)).run();
             } catch (AssertionError | RuntimeException e) {

@@ -133,7 +133,11 @@ class CertificateRenewalTest {
                                 return false;
                             },
                             identity::replace,
-                            time,
+                            // no retries: each would make a key
+                            (delay, work) ->
+                                    firstAttempts.containsKey(number)
+                                            ? () -> {}
+                                            : time.after(delay, work),
                             time,
                             new Random(seed))
                     .start();
