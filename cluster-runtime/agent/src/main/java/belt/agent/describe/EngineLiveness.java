@@ -11,6 +11,9 @@ import org.slf4j.LoggerFactory;
 final class EngineLiveness {
     private static final Logger LOG = LoggerFactory.getLogger(EngineLiveness.class);
 
+    /// On a starved machine two pings can be a minute apart, and say nothing of the time between them.
+    private static final int MIN_FAILURES = 3;
+
     /// Pings the engine.
     @FunctionalInterface
     interface Ping {
@@ -20,7 +23,7 @@ final class EngineLiveness {
 
     private final Ping ping;
     private final LongSupplier nanoTime;
-    private boolean silent;
+    private long failures;
     private long silentSince;
     private String problem = "";
 
@@ -37,20 +40,22 @@ final class EngineLiveness {
         long asked = nanoTime.getAsLong();
         try {
             ping.send();
-            if (silent) {
+            if (failures > 0) {
                 LOG.info("engine is healthy again");
             }
-            silent = false;
+            failures = 0;
             problem = "";
         } catch (BeltException e) {
-            if (!silent) {
+            if (++failures == 1) {
                 LOG.info(
                         "engine does not answer, it is marked unhealthy in {}: {}",
                         timeout,
                         e.getMessage());
-                silent = true;
+
                 silentSince = asked;
-            } else if (problem.isEmpty() && asked - silentSince >= timeout.toNanos()) {
+            } else if (problem.isEmpty()
+                    && failures >= MIN_FAILURES
+                    && asked - silentSince >= timeout.toNanos()) {
                 problem = String.valueOf(e.getMessage());
                 LOG.warn("engine is unhealthy, its tasks move to other nodes: {}", problem);
             }
@@ -60,6 +65,6 @@ final class EngineLiveness {
 
     /// Whether the last ping succeeded.
     boolean answers() {
-        return !silent;
+        return failures == 0;
     }
 }

@@ -43,9 +43,18 @@ class EngineLivenessTest {
     void countsAsDeadAfterTheTimeOfANodeThatIsDownUntilItAnswers() throws InterruptedException {
         runs = false;
         assertThat(askAfter(0)).isEmpty();
-        assertThat(askAfter(15)).isEqualTo("it does not answer");
+        assertThat(askAfter(10)).isEmpty();
+        assertThat(askAfter(5)).isEqualTo("it does not answer");
         assertThat(askAfter(5)).isEqualTo("it does not answer");
         runs = true;
         assertThat(askAfter(5)).isEmpty();
+    }
+
+    @Test
+    void twoPingsFarApartAreNoDeath() throws InterruptedException {
+        runs = false;
+        assertThat(askAfter(0)).isEmpty();
+        assertThat(askAfter(40)).isEmpty();
+        assertThat(askAfter(5)).isEqualTo("it does not answer");
     }
 }
