@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +22,9 @@ import org.slf4j.LoggerFactory;
 final class Lab {
     private static final Logger LOG = LoggerFactory.getLogger(Lab.class);
     private static final String ID = "blt" + ProcessHandle.current().pid();
+
+    /// The kernel picks ports at random, and one that comes again continues its earlier flow.
+    private static final AtomicInteger NEXT_PORT = new AtomicInteger(20_000);
 
     private final List<String> names = new ArrayList<>();
     private final List<Closeable> servers = new ArrayList<>();
@@ -237,7 +241,7 @@ final class Lab {
         return in(
                 from,
                 () -> {
-                    var socket = new DatagramSocket();
+                    var socket = new DatagramSocket(NEXT_PORT.getAndIncrement());
                     socket.connect(new InetSocketAddress(address, port));
                     return socket;
                 });
