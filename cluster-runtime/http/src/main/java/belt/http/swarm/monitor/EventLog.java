@@ -112,13 +112,17 @@ public final class EventLog implements Runnable {
         for (int i = 0; i < KEPT_DECISIONS; i++) {
             Entry entry = oldest.next();
             if (!entry.event().type().equals(GroupLabels.EVENT)) {
-                completeSince = entry.at();
                 oldest.remove();
+                forget(entry);
                 return;
             }
         }
-        Instant at = entries.remove().at();
-        completeSince = at.isAfter(completeSince) ? at : completeSince;
+        forget(entries.remove());
+    }
+
+    /// A decision may be older than what was dropped before it.
+    private void forget(Entry entry) {
+        completeSince = entry.at().isAfter(completeSince) ? entry.at() : completeSince;
     }
 
     /// Earlier events may be missing: they were pushed out, or this manager has not seen them.

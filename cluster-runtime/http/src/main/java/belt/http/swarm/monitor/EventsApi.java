@@ -59,23 +59,54 @@ public final class EventsApi {
         Optional<Instant> since = LogTime.parse(exchange.query().text("since"));
         Optional<Instant> until = LogTime.parse(exchange.query().text("until"));
         EventFilter filter = EventFilter.of(exchange);
-        Optional<Store> store = InfoApi.store(local.standing());
-        Instant complete = log.completeSince();
-        if (store.isPresent() && since.filter(complete::isAfter).isPresent()) {
-            exchange.with("Belt-Events-Since", complete.toString());
+        Store store = InfoApi.store(local.standing()).orElse(null);
+        if (store == null) {
+            stream(exchange, _ -> {}, true);
+            return;
         }
+        var past = new ArrayList<EventLog.Entry>();
+        boolean led = isLeading();
+        Consumer<View> replay = view -> since.ifPresent(_ -> past.addAll(log.upTo(view, led)));
+        try (Watch watch = store.watch(replay, ClusterEvent.kinds(filter.wantsTasks()))) {
+            Instant complete =
+                    log.completeSince(); // only now: the replay may have pushed events out
+            if (since.filter(complete::isAfter).isPresent()) {
+                exchange.with("Belt-Events-Since", complete.toString());
+            }
+            past.removeIf(each ->
+                    !filter.passes(each.event())
+                            || since.filter(each.at()::isBefore).isPresent()
+                            || until.filter(end -> each.at().isAfter(end.plus(EventLog.PERIOD)))
+                                    .isPresent());
+            stream(
+                    exchange,
+                    out -> {
+                        for (EventLog.Entry each : past) {
+                            out.accept(line(each.event(), each.at()));
+                        }
+                        follow(store, watch, filter, until, out);
+                    },
+                    until.isPresent());
+        }
+    }
+
+    private interface ClusterLines {
+        void writeTo(Engine.Line out) throws IOException, InterruptedException;
+    }
+
+    /// Sends the cluster's events and the engine's.
+    ///
+    /// @param awaitsEngine whether the answer goes on after the cluster's have ended
+    private void stream(Exchange exchange, ClusterLines cluster, boolean awaitsEngine)
+            throws IOException, InterruptedException {
         Thread writer = Thread.currentThread();
         exchange.whenClientGone(writer::interrupt);
         Engine.Line out = wholeLines(exchange.stream(200, "application/json"));
         Thread fromEngine =
                 Thread.ofVirtual().name("engine-events").start(() -> copyEngine(exchange, out));
         try {
-            if (store.isPresent()) {
-                follow(store.get(), filter, since, until, out);
-            } else {
-                fromEngine.join();
-            }
-            if (until.isPresent()) {
+            cluster.writeTo(out);
+            if (awaitsEngine) {
                 fromEngine.join();
             }
         } finally {
@@ -111,37 +142,20 @@ public final class EventsApi {
     }
 
     private void follow(
-            Store store,
-            EventFilter filter,
-            Optional<Instant> since,
-            Optional<Instant> until,
-            Engine.Line out)
+            Store store, Watch watch, EventFilter filter, Optional<Instant> until, Engine.Line out)
             throws IOException, InterruptedException {
-        var past = new ArrayList<EventLog.Entry>();
-        boolean led = isLeading();
-        Consumer<View> replay = view -> since.ifPresent(_ -> past.addAll(log.upTo(view, led)));
-        try (Watch watch = store.watch(replay, ClusterEvent.kinds(filter.wantsTasks()))) {
-            for (EventLog.Entry each : past) {
-                if (filter.passes(each.event())
-                        && since.filter(each.at()::isBefore).isEmpty()
-                        && until.filter(end -> each.at().isAfter(end.plus(EventLog.PERIOD)))
-                                .isEmpty()) {
-                    out.accept(line(each.event(), each.at()));
-                }
+        while (until.isEmpty() || clock.instant().isBefore(until.get())) {
+            List<Change> changes = watch.next(CLOCK_POLL_INTERVAL);
+            if (changes == null) {
+                return;
             }
-            while (until.isEmpty() || clock.instant().isBefore(until.get())) {
-                List<Change> changes = watch.next(CLOCK_POLL_INTERVAL);
-                if (changes == null) {
-                    return;
-                }
-                boolean leading = isLeading();
-                for (Change change : changes) {
-                    Optional<ClusterEvent> event =
-                            store.read(view -> ClusterEvent.of(change, view, leading))
-                                    .filter(filter::passes);
-                    if (event.isPresent()) {
-                        out.accept(line(event.get(), clock.instant()));
-                    }
+            boolean leading = isLeading();
+            for (Change change : changes) {
+                Optional<ClusterEvent> event =
+                        store.read(view -> ClusterEvent.of(change, view, leading))
+                                .filter(filter::passes);
+                if (event.isPresent()) {
+                    out.accept(line(event.get(), clock.instant()));
                 }
             }
         }
