@@ -277,10 +277,7 @@ public final class Explainer {
                         && !service.awaitsFirstRun()
                         && service.desired() == 0
                         && tasks.stream().noneMatch(task -> task.desired().equals("complete"));
-        List<NodeVerdict> verdicts =
-                nowhere || tasks.stream().anyMatch(Reasons::isUnplaced)
-                        ? client.placement(service)
-                        : List.of();
+        List<NodeVerdict> verdicts = nowhere ? client.placement(service) : verdicts(service, tasks);
         // what failed before has nothing to do with a task that finds no node
         List<TaskSummary> telling =
                 verdicts.isEmpty() || kind.equals("task")
@@ -324,6 +321,13 @@ public final class Explainer {
                 reasons,
                 verdicts,
                 (logged ? "belt logs " : "belt service ps ") + service.name());
+    }
+
+    /// Empty unless a task finds no node. Every task is unplaced for a moment, also the one that replaces a failed one.
+    private List<NodeVerdict> verdicts(ServiceSummary service, List<TaskSummary> tasks) {
+        List<TaskSummary> unplaced = tasks.stream().filter(Reasons::isUnplaced).toList();
+        List<NodeVerdict> verdicts = unplaced.isEmpty() ? List.of() : client.placement(service);
+        return Reasons.areAboutToBePlaced(unplaced, verdicts) ? List.of() : verdicts;
     }
 
     /// Empty too if its node is down or the logs cannot be read: the explanation stands without them.

@@ -111,6 +111,12 @@ final class Reasons {
         return isLate(task) && Set.of("new", "pending").contains(task.state().word());
     }
 
+    /// Whether the scheduler has refused none of them, and a node would take one.
+    static boolean areAboutToBePlaced(List<TaskSummary> unplaced, List<NodeVerdict> verdicts) {
+        return unplaced.stream().allMatch(task -> error(task).isEmpty())
+                && verdicts.stream().anyMatch(node -> node.obstacles().isEmpty());
+    }
+
     static boolean isLate(TaskSummary task) {
         return Set.of("ready", "running", "complete").contains(task.desired())
                 && !task.running()
