@@ -163,6 +163,9 @@ class NodeCommandsTest {
                                 + " exec -i -e A=b c0ffee ls -l\n");
         run.belt(4, "exec", "web.1", "--", "ls");
         assertThat(run.out).endsWith(" exec -i c0ffee ls\n");
+        run.belt(4, "exec", "web.01", "--", "ls");
+        run.belt(5, "exec", "web.example", "ls");
+        assertThat(run.err).contains("machine").doesNotContain("no task of");
         run.belt(5, "exec", "web.2", "ls");
         assertThat(run.err).contains("no task of web.2 runs", "belt service ps web\n");
         run.belt(7, "exec", "node1", "ls");

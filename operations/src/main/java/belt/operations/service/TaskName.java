@@ -39,9 +39,11 @@ public record TaskName(String service, String slot, String id) {
     ///
     /// @param found the service that {@link #service} means
     public List<TaskSummary> tasks(ClusterClient client, ServiceSummary found) {
-        long number = slot.matches("\\d{1,18}") ? Long.parseLong(slot) : 0;
+        boolean numbered = slot.matches("\\d{1,18}");
+        long number = numbered ? Long.parseLong(slot) : 0;
         return client.tasks(Map.of("service", List.of(found.id())), number, number).stream()
-                .filter(task -> slotOf(task).equals(slot) && task.id().startsWith(id))
+                .filter(task -> numbered ? task.slot() == number : slotOf(task).equals(slot))
+                .filter(task -> task.id().startsWith(id))
                 .toList();
     }
 }

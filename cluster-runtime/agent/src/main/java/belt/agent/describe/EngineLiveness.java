@@ -51,7 +51,6 @@ final class EngineLiveness {
                         "engine does not answer, it is marked unhealthy in {}: {}",
                         timeout,
                         e.getMessage());
-
                 silentSince = asked;
             } else if (problem.isEmpty()
                     && failures >= MIN_FAILURES
