@@ -49,17 +49,29 @@ final class HostedCluster implements AutoCloseable {
     }
 
     static HostedCluster start() throws IOException, GeneralSecurityException {
+        return start(
+                MACHINES, "swarm join --manager node1 'node[2:3]'", "swarm join node1 'node[4:5]'");
+    }
+
+    /// Another cluster: the manager `node1` alone.
+    static HostedCluster startAlone() throws IOException, GeneralSecurityException {
+        return start(1);
+    }
+
+    private static HostedCluster start(int machines, String... joins)
+            throws IOException, GeneralSecurityException {
         Path folder = Files.createTempDirectory("belt-hosted-");
-        var cluster = new HostedCluster(folder, new Hosts(MACHINES));
+        var cluster = new HostedCluster(folder, new Hosts(machines));
         try {
             cluster.release();
             cluster.belt("cluster new --driver hosted demo");
             cluster.belt("use demo");
             cluster.takeOperatorCa();
-            cluster.belt("create 512mb 'node[1:" + MACHINES + "]'");
+            cluster.belt("create 512mb 'node[1:" + machines + "]'");
             cluster.belt("init node1");
-            cluster.belt("swarm join --manager node1 'node[2:3]'");
-            cluster.belt("swarm join node1 'node[4:5]'");
+            for (String join : joins) {
+                cluster.belt(join);
+            }
             cluster.hosts.nodes().awaitReady();
             return cluster;
         } catch (RuntimeException | AssertionError e) {
@@ -105,6 +117,10 @@ final class HostedCluster implements AutoCloseable {
 
     ChangeGate gate() {
         return hosts.gate();
+    }
+
+    Hosts hosts() {
+        return hosts;
     }
 
     Host host(String name) {

@@ -12,6 +12,22 @@ public interface FakeHardware {
         return false;
     }
 
+    /// The first three bytes of the machines' addresses.
+    default String addresses() {
+        return "127.99.0.";
+    }
+
+    /// Whether a new machine runs its user data.
+    default boolean readsUserData() {
+        return false;
+    }
+
+    /// Boots a new machine, before the provider records it.
+    default void boot(String machine, String userData) {}
+
+    /// Ends a machine, before the provider forgets it.
+    default void destroy(String machine) {}
+
     /// Carries a change out, before the provider records it.
     ///
     /// @param verb `start`, `stop` or `resize`

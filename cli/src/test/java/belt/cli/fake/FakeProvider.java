@@ -92,10 +92,12 @@ final class FakeProvider implements MachineProvider {
         for (String name : batch.names()) {
             Path file = folder().resolve(name);
             if (!Files.exists(file)) {
+                type.hardware().boot(name, batch.spec().userData());
                 int number = names().size() + 1;
                 write(
                         file,
-                        "active 127.99.0."
+                        "active "
+                                + type.hardware().addresses()
                                 + number
                                 + " "
                                 + batch.spec().size()
@@ -128,6 +130,7 @@ final class FakeProvider implements MachineProvider {
         return each(
                 machines,
                 machine -> {
+                    type.hardware().destroy(machine.name());
                     try {
                         Files.deleteIfExists(Path.of(machine.id()));
                     } catch (IOException e) {
@@ -195,7 +198,7 @@ final class FakeProvider implements MachineProvider {
 
     /// A link makes two folders see the same machines, as a cloud does.
     private Path folder() {
-        Path own = context.stateDir().resolve("fake");
+        Path own = context.stateDir().resolve(type.name());
         try {
             return Files.isSymbolicLink(own) ? Files.readSymbolicLink(own) : own;
         } catch (IOException e) {

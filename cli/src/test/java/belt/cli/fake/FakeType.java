@@ -46,6 +46,9 @@ public final class FakeType implements ProviderType {
         if (hardware.resizes()) {
             all.add(Capability.RESIZE);
         }
+        if (hardware.readsUserData()) {
+            all.add(Capability.USER_DATA);
+        }
         return all;
     }
 

@@ -19,6 +19,7 @@ public final class Hosts implements AutoCloseable {
     private final TestCluster nodes =
             TestCluster.builder().apis(api -> new GatedApi(api, gate)).start();
     private final List<Host> hosts = new ArrayList<>();
+    private final Guests guests = new Guests(nodes);
     private final int sshPort = Ports.free();
     private final HostSshd sshd;
     private final HostPower power;
@@ -29,7 +30,7 @@ public final class Hosts implements AutoCloseable {
             hosts.add(new Host(node.name(), node.address(), new Beltd(nodes, node)));
         }
         this.sshd = new HostSshd(hosts, sshPort, gate);
-        this.power = new HostPower(this::require, gate);
+        this.power = new HostPower(this::require, guests, gate);
     }
 
     /// What belt needs to find the provider and the nodes' APIs.
@@ -50,6 +51,10 @@ public final class Hosts implements AutoCloseable {
     /// Their daemons. Its clients are accepted if belt has its operator CA.
     public TestCluster nodes() {
         return nodes;
+    }
+
+    public Guests guests() {
+        return guests;
     }
 
     public List<Host> all() {

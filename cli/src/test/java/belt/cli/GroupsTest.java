@@ -1,0 +1,174 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.cli.hosts.Guests;
+import belt.client.NodeSummary;
+import belt.core.group.GroupLabels;
+import belt.daemon.testkit.Await;
+import belt.daemon.testkit.TestNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The controller of groups at a real cluster, whose workers join with their tickets. Its clock is set forward for what takes minutes.
+@Tag("full")
+class GroupsTest {
+    private static final String RULES =
+            "{machines: [{name: 'pool[1:9]', provider: booting, size: 1gb, min: %d, max: %d, labels: {tier: web}}], autoscale: {budget: none}}";
+    private static final String WEB =
+            "service create -d --name web --constraint node.labels.tier==web --replicas-max-per-node 1 --restart-delay 0s example/web";
+
+    private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
+    private HostedCluster cluster;
+    private Guests guests;
+    private BeltRun controller;
+    private Thread running;
+
+    @BeforeEach
+    void begin() throws Exception {
+        cluster = HostedCluster.startAlone();
+        guests = cluster.hosts().guests();
+        controller = cluster.operator();
+        controller.clock = () -> Instant.now().plus(ahead.get());
+        running = Thread.ofPlatform().unstarted(() -> controller.run("cluster", "autoscale"));
+    }
+
+    @AfterEach
+    void end() throws Exception {
+        running.interrupt();
+        running.join();
+        controller.print("the controller");
+        cluster.close();
+    }
+
+    /// What `belt up` stores.
+    private void rules(int min, int max) {
+        cluster.api()
+                .changeCluster(
+                        spec -> spec.put(RULES.formatted(min, max), "Labels", GroupLabels.RULES));
+    }
+
+    /// Makes workers as an operator does, without the group's labels.
+    private void join(String names) {
+        cluster.belt("create 1gb '" + names + "' --driver booting --join worker");
+    }
+
+    private void awaitPool(String... names) {
+        Await.until(
+                "the pool is whole", this::pool, List.of(List.of(names), List.of(names))::equals);
+    }
+
+    /// Its machines and its nodes.
+    private List<List<String>> pool() {
+        return List.of(guests.names(), cluster.workers());
+    }
+
+    /// Minutes pass for the controller until it has decided so.
+    private void awaitLater(String decision) {
+        Await.until(
+                decision,
+                () -> {
+                    boolean decided = controller.errSoFar().contains(decision);
+                    if (!decided) {
+                        ahead.updateAndGet(time -> time.plusSeconds(20));
+                    }
+                    return decided;
+                });
+    }
+
+    private void awaitWhy(String name, String reason) {
+        Await.until(
+                "why tells: " + reason,
+                () -> cluster.belt("why " + name).out,
+                out -> out.contains(reason));
+    }
+
+    @Test
+    void growsWithItsTasksUpToItsMaxAndKeepsTheMachineWithData() {
+        rules(1, 3);
+        join("pool1");
+        assertThat(cluster.belt("why pool").out)
+                .contains("1 ready node, min 1, max 3", "no controller runs");
+        cluster.belt("node update --label-add tier=web pool1");
+        cluster.belt(WEB);
+        cluster.belt("service scale -d web=4");
+        cluster.await("the first task", () -> cluster.tasks().size() == 1);
+        assertThat(cluster.belt("cluster autoscale --plan").out)
+                .contains("pool[2:3]", "no node has room for 2 tasks of web");
+        assertThat(guests.boots()).containsExactly("pool1");
+
+        running.start();
+        awaitPool("pool1", "pool2", "pool3");
+        awaitWhy("web", "group pool[1:9]: adds no machine: it has its max of 3");
+        assertThat(cluster.tasks().values()).containsExactlyInAnyOrder("pool1", "pool2", "pool3");
+
+        cluster.belt(
+                "service create --name db --constraint node.hostname==pool3 --mount type=volume,src=data,dst=/data example/web");
+        cluster.belt("service scale db=0 web=0");
+        cluster.await("no task runs", () -> cluster.tasks().isEmpty());
+        awaitLater("drains and removes pool[1:2]");
+        awaitPool("pool3");
+        assertThat(guests.boots()).doesNotHaveDuplicates();
+        assertThat(controller.errSoFar()).doesNotContain("failed");
+    }
+
+    @Test
+    void movesTheTasksOfAMachineThatIsNotNeeded() {
+        rules(2, 2);
+        running.start();
+        Await.until(
+                "both have their labels",
+                () ->
+                        cluster.nodes().stream()
+                                .filter(node -> cluster.labels(node.hostname()).containsKey("tier"))
+                                .count(),
+                count -> count == 2);
+        cluster.belt(
+                "service create --name web --constraint node.labels.tier==web --replicas 2 example/web");
+        assertThat(cluster.tasks().values()).containsExactlyInAnyOrder("pool1", "pool2");
+        rules(1, 2);
+        awaitLater("drains and removes pool2");
+        awaitPool("pool1");
+        assertThat(cluster.tasks().values()).containsExactly("pool1", "pool1");
+    }
+
+    @Test
+    void replacesANodeThatStaysDown() {
+        rules(3, 4);
+        join("pool[1:3]");
+        TestNode dead = cluster.hosts().nodes().node("pool2");
+        dead.powerOff();
+        awaitWhy("pool2", "group pool[1:9]: no controller runs");
+        running.start();
+        awaitWhy("pool2", "a node is replaced when it is down for 5m");
+        assertThat(guests.boots()).hasSize(3);
+
+        awaitLater("removes pool2: dead");
+        Await.until(
+                "another machine has joined",
+                this::pool,
+                pool ->
+                        guests.boots().size() == 4
+                                && pool.getFirst().size() == 3
+                                && pool.getFirst().equals(pool.getLast()));
+        assertThat(cluster.nodes()).extracting(NodeSummary::id).doesNotContain(dead.id());
+    }
+
+    @Test
+    void paysForOneMachineAtATimeWhileTheyDoNotJoinAndThenGivesUp() {
+        rules(3, 3);
+        guests.joining(false);
+        running.start();
+        awaitLater("given up after 3 attempts");
+        assertThat(guests.names()).isEmpty();
+        assertThat(guests.boots())
+                .containsExactlyInAnyOrder("pool1", "pool2", "pool3", "pool1", "pool1");
+        assertThat(controller.errSoFar()).contains("has not joined");
+    }
+}
