@@ -452,7 +452,12 @@ public final class ClusterClient implements AutoCloseable {
     // nodes
 
     public List<NodeSummary> nodes() {
-        return NodeSummary.ofCompact(list("/nodes?compact=1"));
+        return nodes(Map.of());
+    }
+
+    /// Nodes by the API's filters; `id` and `name` take beginnings.
+    public List<NodeSummary> nodes(Map<String, List<String>> filters) {
+        return NodeSummary.ofCompact(list("/nodes?compact=2" + filters(filters).replace('?', '&')));
     }
 
     /// @param name id, host name, or id prefix

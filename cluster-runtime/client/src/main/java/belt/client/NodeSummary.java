@@ -1,5 +1,7 @@
 package belt.client;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,23 +28,34 @@ public record NodeSummary(
         String engineVersion,
         @Nullable Standing standing,
         JsonObject document) {
+    private static final List<String> SHARED_IN_DESCRIPTION =
+            List.of("Platform", "Resources", "Engine", "TLSInfo");
+
     /// A manager's status among the managers.
     ///
     /// @param reachability `reachable` or `unreachable`
     public record Standing(boolean leader, String reachability) {}
 
-    /// A node without `TLSInfo` has that of the one before it.
+    /// A node has the members that it lacks from the one before it.
     static List<NodeSummary> ofCompact(List<JsonObject> nodes) {
-        Object last = null;
+        var whole = new ArrayList<NodeSummary>(nodes.size());
+        JsonObject before = JsonObject.empty();
         for (JsonObject node : nodes) {
-            Object own = node.find("Description", "TLSInfo");
-            if (own != null) {
-                last = own;
-            } else if (last != null) {
-                node.put(last, "Description", "TLSInfo");
+            JsonObject description = node.object("Description");
+            for (String name : SHARED_IN_DESCRIPTION) {
+                inherit(description, name, before.find("Description", name));
             }
+            inherit(node, "Spec", before.find("Spec"));
+            before = node.put(description, "Description");
+            whole.add(of(node));
         }
-        return nodes.stream().map(NodeSummary::of).toList();
+        return Collections.unmodifiableList(whole);
+    }
+
+    private static void inherit(JsonObject heir, String name, @Nullable Object value) {
+        if (value != null) {
+            heir.members().putIfAbsent(name, value);
+        }
     }
 
     static NodeSummary of(JsonObject node) {

@@ -80,7 +80,7 @@ class BrokenAnswerTest {
             assertThat(client.nodes()).isEmpty();
             assertThat(node.requests())
                     .containsExactly(
-                            "GET /nodes?compact=1", "DELETE /nodes/n1", "GET /nodes?compact=1");
+                            "GET /nodes?compact=2", "DELETE /nodes/n1", "GET /nodes?compact=2");
         }
     }
 

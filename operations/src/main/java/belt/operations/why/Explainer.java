@@ -14,6 +14,7 @@ import belt.core.Words;
 import belt.core.route.Route;
 import belt.core.scale.Autoscale;
 import belt.core.spot.SpotLabels;
+import belt.operations.api.NodeIndex;
 import belt.operations.invocation.Risks;
 import belt.operations.route.RouteState;
 import belt.operations.route.RouteStates;
@@ -47,13 +48,13 @@ public final class Explainer {
     private final ClusterClient client;
     private final InstantSource clock;
     private final List<ServiceSummary> services;
-    private final List<NodeSummary> nodes;
+    private final NodeIndex nodes;
 
     public Explainer(ClusterClient client, InstantSource clock) {
         this.clock = clock;
         this.client = client;
         this.services = client.services();
-        this.nodes = client.nodes();
+        this.nodes = new NodeIndex(client);
     }
 
     /// Names count before beginnings of ids, a service before a node.
@@ -62,14 +63,10 @@ public final class Explainer {
     public Explanation explain(String name) {
         return findService(name)
                 .map(this::service)
-                .or(() ->
-                        nodes.stream()
-                                .filter(each -> each.hostname().equals(name))
-                                .findFirst()
-                                .map(this::node))
+                .or(() -> nodes.findNamed(name).map(this::node))
                 .or(() -> findInSlot(name).map(this::task))
                 .or(() -> findRouted(name).map(this::service))
-                .or(() -> groups().findGroup(name, nodes))
+                .or(() -> groups().findGroup(name, nodes::all))
                 .or(() -> client.findService(name).map(this::service))
                 .or(() -> found(() -> client.requireTask(name)).map(this::task))
                 .or(() -> found(() -> client.requireNode(name)).map(this::node))
@@ -88,17 +85,13 @@ public final class Explainer {
 
     /// @param id a node's
     public Details nodeDetails(String id) {
-        NodeSummary node =
-                nodes.stream()
-                        .filter(each -> each.id().equals(id))
-                        .findFirst()
-                        .orElseThrow(() -> unknown(id));
+        NodeSummary node = nodes.find(id).orElseThrow(() -> unknown(id));
         return details(node(node), new TaskSummary.Sample(tasksOn(id), Map.of()));
     }
 
     private Details details(Explanation explanation, TaskSummary.Sample sample) {
         List<TaskSummary> tasks = sample.tasks();
-        List<Details.Task> shown =
+        List<TaskSummary> first =
                 tasks.stream()
                         .sorted(
                                 Comparator.comparingInt((TaskSummary task) ->
@@ -111,6 +104,10 @@ public final class Explainer {
                                                 Comparator.reverseOrder())
                                         .thenComparingLong(TaskSummary::slot))
                         .limit(MAX_TASKS)
+                        .toList();
+        nodes.read(first.stream().map(TaskSummary::nodeId).toList());
+        List<Details.Task> shown =
+                first.stream()
                         .map(task ->
                                 new Details.Task(
                                         name(task),
@@ -173,7 +170,7 @@ public final class Explainer {
                                 name,
                                 Stream.concat(
                                                 services.stream().map(ServiceSummary::name),
-                                                nodes.stream().map(NodeSummary::hostname))
+                                                nodes.all().stream().map(NodeSummary::hostname))
                                         .toList());
         BeltException problem =
                 new BeltException.NotFound(
@@ -333,8 +330,7 @@ public final class Explainer {
     /// Empty too if its node is down or the logs cannot be read: the explanation stands without them.
     private Optional<String> findLastLogLine(TaskSummary task) {
         if (!Set.of("failed", "complete").contains(task.state().word())
-                || nodes.stream()
-                        .noneMatch(node -> node.id().equals(task.nodeId()) && node.ready())) {
+                || nodes.find(task.nodeId()).filter(NodeSummary::ready).isEmpty()) {
             return Optional.empty();
         }
         String last = "";
@@ -432,9 +428,6 @@ public final class Explainer {
     }
 
     private Optional<String> hostname(TaskSummary task) {
-        return nodes.stream()
-                .filter(node -> node.id().equals(task.nodeId()))
-                .findFirst()
-                .map(NodeSummary::hostname);
+        return nodes.find(task.nodeId()).map(NodeSummary::hostname);
     }
 }

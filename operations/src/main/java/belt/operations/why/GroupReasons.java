@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// What the controller of groups has to say.
 record GroupReasons(GroupRules rules, GroupStatus status, Instant now) {
@@ -24,7 +25,7 @@ record GroupReasons(GroupRules rules, GroupStatus status, Instant now) {
     }
 
     /// @param name its pattern, or what comes before the first bracket of that
-    Optional<Explanation> findGroup(String name, List<NodeSummary> nodes) {
+    Optional<Explanation> findGroup(String name, Supplier<List<NodeSummary>> nodes) {
         return rules.groups().stream()
                 .filter(group ->
                         group.pattern().equals(name) || group.pattern().startsWith(name + "["))
@@ -32,7 +33,7 @@ record GroupReasons(GroupRules rules, GroupStatus status, Instant now) {
                 .map(group -> {
                     Set<String> names = Set.copyOf(group.machines().names());
                     long ready =
-                            nodes.stream()
+                            nodes.get().stream()
                                     .filter(node -> node.ready() && names.contains(node.hostname()))
                                     .count();
                     return new Explanation(

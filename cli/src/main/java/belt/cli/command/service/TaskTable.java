@@ -14,6 +14,7 @@ import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.NaturalOrder;
 import belt.core.Words;
+import belt.operations.api.NodeIndex;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -133,8 +134,13 @@ public final class TaskTable {
         return last == LAST_SLOT || wasAll ? -1 : end;
     }
 
-    /// By ids.
-    private record Names(Map<String, String> services, Map<String, String> nodes) {}
+    /// @param services by ids
+    /// @param nodes empty if ids are shown
+    private record Names(Map<String, String> services, Optional<NodeIndex> nodes) {
+        String node(String id) {
+            return nodes.flatMap(index -> index.find(id)).map(NodeSummary::hostname).orElse(id);
+        }
+    }
 
     private Names names(boolean resolve) {
         Map<String, String> services =
@@ -142,25 +148,17 @@ public final class TaskTable {
                         ? client.services().stream()
                                 .collect(Collectors.toMap(ServiceSummary::id, ServiceSummary::name))
                         : Map.of();
-        Map<String, String> nodes =
-                resolve
-                        ? client.nodes().stream()
-                                .collect(Collectors.toMap(NodeSummary::id, NodeSummary::hostname))
-                        : Map.of();
-        return new Names(services, nodes);
+        return new Names(services, resolve ? Optional.of(new NodeIndex(client)) : Optional.empty());
     }
 
     private static List<Row> rows(List<TaskSummary> tasks, Names names) {
+        names.nodes()
+                .ifPresent(nodes -> nodes.read(tasks.stream().map(TaskSummary::nodeId).toList()));
         var rows = new ArrayList<Row>();
         for (TaskSummary task : tasks) {
             String service = names.services().getOrDefault(task.serviceId(), task.serviceId());
             String name = service + "." + (task.slot() > 0 ? task.slot() : task.nodeId());
-            rows.add(
-                    new Row(
-                            task,
-                            name,
-                            name,
-                            names.nodes().getOrDefault(task.nodeId(), task.nodeId())));
+            rows.add(new Row(task, name, name, names.node(task.nodeId())));
         }
         rows.sort(
                 Comparator.comparing(Row::name, NaturalOrder.INSTANCE)

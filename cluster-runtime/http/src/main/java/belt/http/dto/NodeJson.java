@@ -2,6 +2,7 @@ package belt.http.dto;
 
 import belt.http.json.JsonWriter;
 import belt.model.Availability;
+import belt.model.EngineDescription;
 import belt.model.ManagerPeer;
 import belt.model.Membership;
 import belt.model.Node;
@@ -10,6 +11,8 @@ import belt.model.NodeSpec;
 import belt.model.NodeState;
 import belt.model.NodeStatus;
 import belt.model.Role;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Writes a `Node` and reads a `NodeSpec`.
@@ -19,6 +22,26 @@ public final class NodeJson {
     /// @param leader whether it is the leader
     /// @param reachable whether the leader heard from it recently
     public record Standing(boolean leader, boolean reachable) {}
+
+    /// Members that most nodes have in common, and that a list for `belt` leaves out where they are those of the node before.
+    public enum Part {
+        SPEC(Node::spec),
+        PLATFORM(node -> node.description().platform()),
+        RESOURCES(node -> node.description().resources()),
+        ENGINE(node -> node.description().engine()),
+        TLS(node -> node.description().tls());
+
+        @SuppressWarnings("ImmutableEnumChecker") // accessors
+        private final Function<Node, Object> value;
+
+        Part(Function<Node, Object> value) {
+            this.value = value;
+        }
+
+        public boolean isSame(Node one, Node other) {
+            return value.apply(one).equals(value.apply(other));
+        }
+    }
 
     private NodeJson() {}
 
@@ -33,19 +56,22 @@ public final class NodeJson {
 
     /// Writes a node as a JSON value.
     public static void write(JsonWriter out, Node node, Standing standing) {
-        write(out, node, standing, true);
+        write(out, node, standing, _ -> false);
     }
 
-    /// @param tls whether with `TLSInfo`
-    public static void write(JsonWriter out, Node node, Standing standing, boolean tls) {
+    /// The same without some parts.
+    public static void write(
+            JsonWriter out, Node node, Standing standing, Predicate<Part> omitted) {
         out.object(o -> {
             MetaJson.members(o, node.id().value(), node.meta());
-            o.object("Spec", s -> spec(s, node.spec()));
+            if (!omitted.test(Part.SPEC)) {
+                o.object("Spec", s -> spec(s, node.spec()));
+            }
             o.object(
                     "Description",
                     d -> {
-                        description(d, node.description());
-                        if (tls) {
+                        description(d, node.description(), omitted);
+                        if (!omitted.test(Part.TLS)) {
                             tls(d, node.description());
                         }
                     });
@@ -81,29 +107,23 @@ public final class NodeJson {
         o.text("Availability", Words.of(spec.availability()));
     }
 
-    private static void description(JsonWriter o, NodeDescription description) {
+    private static void description(
+            JsonWriter o, NodeDescription description, Predicate<Part> omitted) {
         o.textIfAny("Hostname", description.hostname());
-        o.object(
-                "Platform",
-                p -> {
-                    p.textIfAny("Architecture", description.platform().architecture());
-                    p.textIfAny("OS", description.platform().os());
-                });
-        o.object("Resources", r -> TaskSpecJson.resources(r, description.resources()));
-        o.object(
-                "Engine",
-                e -> {
-                    e.textIfAny("EngineVersion", description.engine().version());
-                    e.textsIfAny("Labels", description.engine().labels());
-                    e.arrayIfAny(
-                            "Plugins",
-                            description.engine().plugins(),
-                            (w, plugin) ->
-                                    w.object(p -> {
-                                        p.textIfAny("Type", plugin.type());
-                                        p.textIfAny("Name", plugin.name());
-                                    }));
-                });
+        if (!omitted.test(Part.PLATFORM)) {
+            o.object(
+                    "Platform",
+                    p -> {
+                        p.textIfAny("Architecture", description.platform().architecture());
+                        p.textIfAny("OS", description.platform().os());
+                    });
+        }
+        if (!omitted.test(Part.RESOURCES)) {
+            o.object("Resources", r -> TaskSpecJson.resources(r, description.resources()));
+        }
+        if (!omitted.test(Part.ENGINE)) {
+            o.object("Engine", e -> engine(e, description.engine()));
+        }
         // these are not part of Docker's API
         o.textIfAny("BeltSite", description.site());
         o.textIfAny("BeltPublicAddr", description.publicAddress());
@@ -114,6 +134,19 @@ public final class NodeJson {
         if (description.knowsHttps()) {
             o.flag("BeltRoutes", true);
         }
+    }
+
+    private static void engine(JsonWriter o, EngineDescription engine) {
+        o.textIfAny("EngineVersion", engine.version());
+        o.textsIfAny("Labels", engine.labels());
+        o.arrayIfAny(
+                "Plugins",
+                engine.plugins(),
+                (w, plugin) ->
+                        w.object(p -> {
+                            p.textIfAny("Type", plugin.type());
+                            p.textIfAny("Name", plugin.name());
+                        }));
     }
 
     private static void tls(JsonWriter o, NodeDescription description) {

@@ -4,6 +4,7 @@ import belt.http.dto.NodeJson;
 import belt.http.dto.Words;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
+import belt.http.server.Query;
 import belt.http.server.Router;
 import belt.http.swarm.node.Filters;
 import belt.http.swarm.node.LeaderGate;
@@ -14,6 +15,7 @@ import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
 import java.io.IOException;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,9 +54,7 @@ public final class NodesApi {
                                         .filter(node -> matches(node, filters))
                                         .toList());
         Standings standings = standings(cluster);
-        // belt's own parameter: more than half of a node's document is the same as that of the node
-        // before it
-        boolean compact = exchange.query().lenientFlag("compact");
+        Set<NodeJson.Part> omissible = omissible(exchange.query());
         exchange.longJson(
                 200,
                 json ->
@@ -62,15 +62,23 @@ public final class NodesApi {
                                 IntStream.range(0, nodes.size()).boxed().toList(),
                                 (o, i) -> {
                                     Node node = nodes.get(i);
-                                    boolean repeated =
-                                            compact
-                                                    && i > 0
-                                                    && nodes.get(i - 1)
-                                                            .description()
-                                                            .tls()
-                                                            .equals(node.description().tls());
-                                    NodeJson.write(o, node, standings.of(node), !repeated);
+                                    NodeJson.write(
+                                            o,
+                                            node,
+                                            standings.of(node),
+                                            part ->
+                                                    i > 0
+                                                            && omissible.contains(part)
+                                                            && part.isSame(node, nodes.get(i - 1)));
                                 }));
+    }
+
+    /// `compact` is belt's own parameter: most of a node's document is the same as that of the node before it.
+    private static Set<NodeJson.Part> omissible(Query query) {
+        if (query.text("compact").equals("2")) {
+            return EnumSet.allOf(NodeJson.Part.class);
+        }
+        return query.lenientFlag("compact") ? Set.of(NodeJson.Part.TLS) : Set.of();
     }
 
     private static boolean matches(Node node, Filters filters) {
