@@ -96,7 +96,7 @@ public final class EventsApi {
 
     /// Sends the cluster's events and the engine's.
     ///
-    /// @param awaitsEngine whether the answer goes on after the cluster's have ended
+    /// @param awaitsEngine whether the answer continues after the cluster's have ended
     private void stream(Exchange exchange, ClusterLines cluster, boolean awaitsEngine)
             throws IOException, InterruptedException {
         Thread writer = Thread.currentThread();
