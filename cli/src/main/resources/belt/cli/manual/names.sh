@@ -14,5 +14,5 @@ if [ "$1" = services ]; then
     curl -fs -m 1 --noproxy "*" --cacert certs/ca.pem --cert certs/cert.pem --key certs/key.pem "https://$address:${BELT_API_PORT:-2376}/services" |
         grep -o "\"Spec\":{\"Name\":\"[^\"]*" | sed "s/.*\"//"
 else
-    LC_ALL=C awk -F '"' '{ for (i = 2; i < NF; i += 2) if ($i == "name") { print $(i + 2); next } }' machines.jsonl
+    LC_ALL=C awk 'match($0, /"name" *: *"/) { rest = substr($0, RSTART + RLENGTH); print substr(rest, 1, index(rest, "\"") - 1) }' machines.jsonl
 fi
