@@ -124,8 +124,10 @@ public final class TaskTable {
             long first,
             Names names,
             Pages<Row> pages) {
+        // pages grow slowly: only the page after the last one that head wants shows that it has
+        // gone
+        long end = first + Math.clamp(first, FIRST_PAGE, PAGE);
         // slots beyond the number of replicas remain when a service is scaled down
-        long end = first + (first == 0 ? FIRST_PAGE : PAGE);
         long last = service.isLarge() && first <= service.desired() ? end - 1 : LAST_SLOT;
         List<TaskSummary> tasks = client.tasks(filters, first, last);
         pages.add(rows(tasks, names));
