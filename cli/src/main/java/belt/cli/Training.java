@@ -71,7 +71,10 @@ final class Training {
             List.of(
                     List.of("node", "ls"),
                     List.of("service", "ls"),
+                    List.of("service", "ps", "web"),
                     List.of("why", "web"),
+                    List.of("why", "web.1"),
+                    List.of("why", "node1"),
                     List.of("stack", "deploy", "--plan", "--resolve-image", "never", "demo"));
 
     private static final String COMPOSE =

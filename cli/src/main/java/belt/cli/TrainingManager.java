@@ -19,14 +19,39 @@ import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLServerSocket;
 
-/// Answers on loopback as the manager of an empty cluster, so that a {@link Training} run loads TLS and what follows a first answer.
+/// Answers on loopback as the manager of a small cluster, so that a {@link Training} run loads TLS and what follows a first answer.
 final class TrainingManager implements AutoCloseable {
     private static final Pattern LISTS =
             Pattern.compile(
                     "GET \\S*/(nodes|services|tasks|networks|secrets|configs|images|claims)(\\?\\S*)? .*");
+    private static final String SERVICE =
+            """
+            {"ID":"s","CreatedAt":"2026-01-01T00:00:00Z","UpdatedAt":"2026-01-01T00:00:00Z","ServiceStatus":{"RunningTasks":1,"DesiredTasks":1},
+             "Spec":{"Name":"web","Labels":{},"Mode":{"Replicated":{"Replicas":1}},"TaskTemplate":{"ContainerSpec":{"Image":"hello"}}},
+             "Endpoint":{"Ports":[{"Protocol":"tcp","TargetPort":80,"PublishedPort":8080,"PublishMode":"ingress"}]}}
+            """;
+
+    /// The content of those lists that have any. Single things are never compared.
+    private static final Map<String, String> CONTENTS =
+            Map.of(
+                    "services", SERVICE,
+                    "nodes",
+                            twice(
+                                    """
+                                    {"ID":"n#","Spec":{"Labels":{},"Role":"manager","Availability":"active"},"Description":{"Hostname":"node#"},
+                                     "Status":{"State":"ready","Addr":"127.0.0.1"},"ManagerStatus":{"Reachability":"reachable"}}
+                                    """),
+                    "tasks",
+                            twice(
+                                    """
+                                    {"ID":"t#","ServiceID":"s","Slot":#,"NodeID":"n#","DesiredState":"running","CreatedAt":"2026-01-01T00:00:00Z",
+                                     "Spec":{"ContainerSpec":{"Image":"hello"}},"Status":{"State":"running","Timestamp":"2026-01-01T00:00:00.5Z"}}
+                                    """));
 
     private final SSLServerSocket server;
     private volatile boolean asked;
@@ -84,16 +109,30 @@ final class TrainingManager implements AutoCloseable {
                     header = lines.readLine();
                 }
                 asked = true;
-                String body = LISTS.matcher(request).matches() ? "[]" : "{}";
+                String body = answer(request);
                 socket.getOutputStream()
                         .write(
-                                ("HTTP/1.1 200 OK\r\nSwarm: active/manager\r\nContent-Length: 2\r\n\r\n"
+                                ("HTTP/1.1 200 OK\r\nSwarm: active/manager\r\nContent-Length: "
+                                                + body.length()
+                                                + "\r\n\r\n"
                                                 + body)
                                         .getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException _) {
             // the command has ended
         }
+    }
+
+    private static String twice(String json) {
+        return json.replace('#', '1') + "," + json.replace('#', '2');
+    }
+
+    private static String answer(String request) {
+        Matcher list = LISTS.matcher(request);
+        if (list.matches()) {
+            return "[" + CONTENTS.getOrDefault(list.group(1), "") + "]";
+        }
+        return request.matches("GET \\S*/services/(web|s) .*") ? SERVICE : "{}";
     }
 
     @Override
