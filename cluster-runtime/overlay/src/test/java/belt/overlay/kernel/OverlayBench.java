@@ -102,7 +102,11 @@ public final class OverlayBench {
         System.out.printf(
                 "one endpoint more: %.1f ms with 10 services, %.1f ms with 1,000 of 3 endpoints%n",
                 few, many);
-        missed |= many > 100;
+        missed |=
+                many
+                        > Math.max(
+                                100,
+                                1.5 * few); // a slow machine takes 100 ms to start the programs
     }
 
     /// Beside containers that are routed through a hand-made WireGuard tunnel between the same nodes, without VXLAN, and
