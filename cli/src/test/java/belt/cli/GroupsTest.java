@@ -19,8 +19,6 @@ import org.junit.jupiter.api.Test;
 /// The controller of groups at a real cluster, whose workers join with their tickets. Its clock is set forward for what takes minutes.
 @Tag("full")
 class GroupsTest {
-    private static final String RULES =
-            "{machines: [{name: 'pool[1:9]', provider: booting, size: 1gb, min: %d, max: %d, labels: {tier: web}}], autoscale: {budget: none}}";
     private static final String WEB =
             "service create -d --name web --constraint node.labels.tier==web --replicas-max-per-node 1 --restart-delay 0s example/web";
 
@@ -49,9 +47,10 @@ class GroupsTest {
 
     /// What `belt up` stores.
     private void rules(int min, int max) {
-        cluster.api()
-                .changeCluster(
-                        spec -> spec.put(RULES.formatted(min, max), "Labels", GroupLabels.RULES));
+        String text =
+                "{machines: [{name: 'pool[1:9]', provider: booting, size: 1gb, min: %d, max: %d, labels: {tier: web}}], autoscale: {budget: none}}"
+                        .formatted(min, max);
+        cluster.api().changeCluster(spec -> spec.put(text, "Labels", GroupLabels.RULES));
     }
 
     /// Makes workers as an operator does, without the group's labels.
