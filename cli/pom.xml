@@ -12,8 +12,8 @@
   <description>the belt command</description>
 
   <properties>
-    <!-- no other module is left to keep the cores busy, and tests of clusters mostly wait -->
-    <forkCount>3</forkCount>
+    <!-- no other module is left to keep the second core busy -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
