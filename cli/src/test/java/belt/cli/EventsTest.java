@@ -7,10 +7,12 @@ import belt.client.JsonObject;
 import belt.client.SharedFile;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `belt events` at a real cluster.
+@Tag("full")
 class EventsTest {
     @Test
     void saysWhenTheManagerNoLongerHasAllThatWereAskedFor(@TempDir Path folder) {
