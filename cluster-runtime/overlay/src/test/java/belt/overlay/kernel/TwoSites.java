@@ -41,6 +41,7 @@ final class TwoSites {
     final Lab lab = new Lab();
     final Node cloud;
     final Node office;
+    private final List<Node> tunnelledByHand = new ArrayList<>();
     private final List<KernelNetworks> kernels = new ArrayList<>();
 
     /// @param folder for the keys
@@ -184,6 +185,7 @@ final class TwoSites {
         for (Node node : List.of(cloud, office)) {
             int own = node.number() - 1;
             String link = node.namespace() + "h";
+            tunnelledByHand.add(node);
             if (!Lab.command(node.namespace(), "ip", "link", "add", link, "type", "wireguard")
                     .run()
                     .succeeded()) {
@@ -240,6 +242,10 @@ final class TwoSites {
             for (KernelNetworks each : kernels) {
                 each.apply(Tables.nothing()).get(30, TimeUnit.SECONDS);
                 each.close();
+            }
+            // wireguard-go ends with its device, and would keep the namespace until then
+            for (Node node : tunnelledByHand) {
+                Lab.command(node.namespace(), "ip", "link", "delete", node.namespace() + "h").run();
             }
         } finally {
             lab.remove();
