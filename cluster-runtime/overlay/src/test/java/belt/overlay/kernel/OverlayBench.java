@@ -36,6 +36,7 @@ public final class OverlayBench {
     private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int PINGS = 200;
     private static final int WARM_UP_ROUNDS = 5;
+    private static final int MAX_SERIES = 4;
     private static final int CHANGES = 30;
 
     private final int rounds;
@@ -102,11 +103,7 @@ public final class OverlayBench {
         System.out.printf(
                 "one endpoint more: %.1f ms with 10 services, %.1f ms with 1,000 of 3 endpoints%n",
                 few, many);
-        missed |=
-                many
-                        > Math.max(
-                                100,
-                                1.5 * few); // a slow machine takes 100 ms to start the programs
+        missed |= many > 100;
     }
 
     /// Beside containers that are routed through a hand-made WireGuard tunnel between the same nodes, without VXLAN, and
@@ -176,7 +173,8 @@ public final class OverlayBench {
     }
 
     /// Measures both variants in many short rounds, in changing order. A virtual machine's speed changes from second to
-    /// second, so only the two figures of one round are compared; the result is the median of these ratios.
+    /// second, so only the two figures of one round are compared; the result is the median of these ratios. While it
+    /// is too close to the bound to tell, on either side, more rounds are added.
     ///
     /// @param bound 0 for a figure that is only shown
     private void compare(
@@ -188,38 +186,45 @@ public final class OverlayBench {
             String server,
             double bound)
             throws Exception {
-        var ours = new double[rounds];
-        var others = new double[rounds];
-        var ratios = new double[rounds];
         for (int i = 0; i < WARM_UP_ROUNDS; i++) {
             measure.of(ourClient, ourServer);
             measure.of(client, server);
         }
-        for (int i = 0; i < rounds; i++) {
-            if (i % 2 == 0) {
-                ours[i] = measure.of(ourClient, ourServer);
-                others[i] = measure.of(client, server);
-            } else {
-                others[i] = measure.of(client, server);
-                ours[i] = measure.of(ourClient, ourServer);
+        var ours = new ArrayList<Double>();
+        var others = new ArrayList<Double>();
+        var ratios = new ArrayList<Double>();
+        do {
+            for (int i = 0; i < rounds; i++) {
+                if (i % 2 == 0) {
+                    ours.add(measure.of(ourClient, ourServer));
+                    others.add(measure.of(client, server));
+                } else {
+                    others.add(measure.of(client, server));
+                    ours.add(measure.of(ourClient, ourServer));
+                }
+                ratios.add(ours.getLast() / others.getLast());
             }
-            ratios[i] = ours[i] / others[i];
-        }
+        } while (!decides(ratios, bound) && ratios.size() < MAX_SERIES * rounds);
         double ratio = median(ratios);
         missed |= ratio < bound;
         System.out.printf(
-                "%s: %.0f beside %.0f, ratio %.3f%s%n",
+                "%s: %.0f beside %.0f, ratio %.3f in %d rounds%s%n",
                 what,
                 median(ours),
                 median(others),
                 ratio,
+                ratios.size(),
                 bound > 0 ? " (bound %.2f)".formatted(bound) : "");
     }
 
-    private static double median(double[] values) {
-        double[] sorted = values.clone();
-        Arrays.sort(sorted);
-        return sorted[sorted.length / 2];
+    /// The sign test: whether so many ratios lie on one side of the bound that chance would give this once in twenty runs.
+    private static boolean decides(List<Double> ratios, double bound) {
+        long below = ratios.stream().filter(ratio -> ratio < bound).count();
+        return Math.abs(below - ratios.size() / 2.0) >= Math.sqrt(ratios.size());
+    }
+
+    private static double median(List<Double> values) {
+        return values.stream().sorted().toList().get(values.size() / 2);
     }
 
     /// Until the last byte has arrived, so that nothing of one round is under way in the next.
@@ -292,7 +297,7 @@ public final class OverlayBench {
         }
         node.apply(update(endpoints, List.of(), names)).get(60, TimeUnit.SECONDS);
         Endpoint more = endpoint(names.getLast().key(), services - 1, 3);
-        var times = new double[CHANGES];
+        var times = new ArrayList<Double>();
         for (int i = 0; i < CHANGES; i++) {
             long start = System.nanoTime();
             NetworkUpdate update =
@@ -300,7 +305,7 @@ public final class OverlayBench {
                             ? update(List.of(more), List.of(), List.of())
                             : update(List.of(), List.of(more.key()), List.of());
             node.apply(update).get(60, TimeUnit.SECONDS);
-            times[i] = (System.nanoTime() - start) / 1e6;
+            times.add((System.nanoTime() - start) / 1e6);
         }
         return median(times);
     }
