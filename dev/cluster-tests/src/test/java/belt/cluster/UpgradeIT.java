@@ -86,16 +86,17 @@ class UpgradeIT {
             assertThat(onNode("worker1", INGRESS_ROUTES)).isNotEmpty();
             assertThat(fromANeighbour()).isEqualTo("200");
         }
-        Running client = requests();
+        // the first update of a released node closes its ports for some seconds
+        var client = new SteadyClient(List.of(ip("worker1"), ip("manager1")), 8080);
+        try (client) {
+            operator.belt("manager", "upgrade", "-y").succeeds();
+            String build = VERSION + commit();
+            assertThat(versions()).containsExactly(build, build, build, "0.1.0");
+            operator.belt("node", "upgrade", "-y").succeeds();
+            assertThat(versions()).hasSameSizeAs(NODES).containsOnly(build);
+        }
 
-        operator.belt("manager", "upgrade", "-y").succeeds();
-        String build = VERSION + commit();
-        assertThat(versions()).containsExactly(build, build, build, "0.1.0");
-        operator.belt("node", "upgrade", "-y").succeeds();
-        assertThat(versions()).hasSameSizeAs(NODES).containsOnly(build);
-
-        operator.file("upgraded", "");
-        assertThat(client.end().out().strip()).matches("\\d+ 200");
+        assertThat(client.answers()).containsOnlyKeys(SteadyClient.OK);
         assertThat(runningTasks()).isEqualTo(tasks);
         for (String node : NODES) {
             assertThat(onNode(node, "cat /opt/belt/current/.sha256")).isEqualTo(bundle());
@@ -123,7 +124,7 @@ class UpgradeIT {
                 onNode(
                         node,
                         "docker inspect -f '{{.NetworkSettings.Networks.ingress.IPAddress}}' $(docker ps -lq -f name=web -f status=running)");
-        String route = task + " via " + operator.belt("ip", node).succeeds().out().strip();
+        String route = task + " via " + ip(node);
         String script =
                 """
                 set -e
@@ -172,22 +173,8 @@ class UpgradeIT {
         return "+" + Files.readString(BUNDLES.resolve("commit")).strip();
     }
 
-    /// The first update of a released node closes its ports for some seconds, so a client tries another node then.
-    private Running requests() throws IOException, InterruptedException {
-        String first = operator.belt("ip", "worker1").succeeds().out().strip();
-        String second = operator.belt("ip", "manager1").succeeds().out().strip();
-        String get = "curl -s -m 10 -o /dev/null -w '%{http_code}\\n' http://";
-        return operator.beginRun(
-                List.of(
-                        "sh",
-                        "-c",
-                        "end=$(($(date +%s) + 900)); while [ ! -e upgraded ] && [ $(date +%s) -lt $end ]; do code=$("
-                                + get
-                                + first
-                                + ":8080/); [ $code = 200 ] || code=$("
-                                + get
-                                + second
-                                + ":8080/); echo $code; sleep 0.05; done | sort | uniq -c"));
+    private String ip(String node) throws IOException, InterruptedException {
+        return operator.belt("ip", node).succeeds().out().strip();
     }
 
     private List<String> runningTasks() throws IOException, InterruptedException {
