@@ -20,11 +20,14 @@ class DocReferencesTest {
     private static final Path DECISIONS = ROOT.resolve("docs/adr");
     private static final Path SWARM = ROOT.resolve("docs/design/swarm-semantics.md");
 
-    private static final Pattern PAGE = Pattern.compile("(?<![\\w/.-])docs/[\\w./-]+\\.md");
+    /// These patterns begin with plain text, which is found many times faster, and look behind it afterwards.
+    private static final Pattern PAGE = Pattern.compile("docs/(?<![\\w/.-]docs/)[\\w./-]+\\.md");
+
+    private static final Pattern DECISION_FILE =
+            Pattern.compile("docs/adr/(?<![\\w/.-]docs/adr/)(\\d{4})\\b");
 
     /// A number may stand on the next line of a comment.
-    private static final Pattern DECISION =
-            Pattern.compile("(?:\\bADRs?[\\s/*]+|(?<![\\w/.-])docs/adr/)(\\d{4})\\b");
+    private static final Pattern DECISION = Pattern.compile("ADR(?<!\\wADR)s?[\\s/*]+(\\d{4})\\b");
 
     private static final Pattern SECTION =
             Pattern.compile("swarm-semantics(?:\\.md)?[\\s/*]*§\\s?(\\d+(?:\\.\\d+)*)");
@@ -45,7 +48,9 @@ class DocReferencesTest {
         for (Path file : files) {
             var text = new Text(ROOT.relativize(file).toString(), Files.readString(file), missing);
             text.check(PAGE, page -> Files.exists(ROOT.resolve(page.group())), "no such page");
-            text.check(DECISION, named -> decisions.contains(named.group(1)), "no such decision");
+            for (Pattern each : List.of(DECISION, DECISION_FILE)) {
+                text.check(each, named -> decisions.contains(named.group(1)), "no such decision");
+            }
             text.check(SECTION, named -> sections.contains(named.group(1)), "no such section");
             if (text.name().endsWith(".md")) {
                 text.check(
