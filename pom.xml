@@ -136,6 +136,7 @@
       <dependency><groupId>belt</groupId><artifactId>belt-playbooks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-simulator</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>belt</groupId><artifactId>belt-lint</artifactId><version>${project.version}</version><type>pom</type></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${version.jspecify}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${version.slf4j}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>${version.slf4j}</version></dependency>

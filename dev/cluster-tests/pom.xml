@@ -22,6 +22,14 @@
     <dependency><groupId>belt</groupId><artifactId>belt-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>beltd</artifactId><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-simulator</artifactId><scope>test</scope></dependency>
+    <!-- nothing runs beside a cluster -->
+    <dependency>
+      <groupId>belt</groupId>
+      <artifactId>belt-lint</artifactId>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
 
   <build>
