@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// `belt manager upgrade` in a real cluster.
 @ExtendWith(SharedCluster.Resolver.class)
+@Tag("full")
 class ManagerUpgradeTest {
     private static final Scenario ALL =
             new Scenario(cluster -> {
@@ -90,7 +91,6 @@ class ManagerUpgradeTest {
         return cluster.belt("ls " + machine + " -o template={{size}}").out.strip();
     }
 
-    @Tag("full")
     @Test
     void allGetTheNewVersionAndNoTaskMoves(SharedCluster shared) throws Throwable {
         // the second manager is demoted
@@ -102,13 +102,11 @@ class ManagerUpgradeTest {
         shared.use(cluster -> LARGER_LEADER.run(cluster, KILL, new Change("NODE: resize", 1)));
     }
 
-    @Tag("full")
     @TestFactory
     Stream<DynamicTest> allAtEveryStep(SharedCluster shared) throws Throwable {
         return ALL.sweep(shared, KILL);
     }
 
-    @Tag("full")
     @TestFactory
     Stream<DynamicTest> aLargerLeaderAtEveryStep(SharedCluster shared) throws Throwable {
         return LARGER_LEADER.sweep(shared, KILL, CTRL_C);
@@ -149,7 +147,6 @@ class ManagerUpgradeTest {
         });
     }
 
-    @Tag("full")
     @Test
     void aVersionThatDoesNotStartEndsTheUpgradeWithAllManagersBack(SharedCluster shared)
             throws Throwable {

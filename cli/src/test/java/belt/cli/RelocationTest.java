@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// What the commands that move tasks find out first, in a real cluster.
 @ExtendWith(SharedCluster.Resolver.class)
+@Tag("full")
 class RelocationTest {
     private static final String ON_WORKERS = "constraints: [node.role==worker]";
     private static final String DB =
@@ -256,7 +257,6 @@ class RelocationTest {
                 });
     }
 
-    @Tag("full")
     @Test
     void aVolumeThatIsNewSinceThePlanEndsAnUpgrade(SharedCluster shared) throws Throwable {
         with(
@@ -275,7 +275,6 @@ class RelocationTest {
                 });
     }
 
-    @Tag("full")
     @Test
     void neitherAFreshLossNorAnElectionHidesTheRisk(SharedCluster shared) throws Throwable {
         shared.use(cluster -> {

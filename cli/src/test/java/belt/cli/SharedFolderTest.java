@@ -297,6 +297,7 @@ class SharedFolderTest {
     }
 
     @Test
+    @Tag("full")
     void aBackupRebuildsTheFolderWhichThenLearnsWhatHappenedSince() throws Exception {
         create(owner, "w1");
         BeltRun heir = in("heir");

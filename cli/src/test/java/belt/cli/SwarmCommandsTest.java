@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +86,7 @@ class SwarmCommandsTest {
     }
 
     @Test
+    @Tag("full")
     void aPasswordForMetricsIsASecretThatOnlyTheReceiverGets() throws Exception {
         var queries = new LinkedBlockingQueue<String>();
         HttpServer receiver =

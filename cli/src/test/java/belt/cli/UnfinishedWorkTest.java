@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -144,6 +145,7 @@ class UnfinishedWorkTest {
     }
 
     @Test
+    @Tag("full")
     void aPlanOpensTheBackup() {
         run.env.put("PHRASE", "wrong horse");
         run.belt(10, "cluster", "restore", "saved.backup", "node3", "--plan");

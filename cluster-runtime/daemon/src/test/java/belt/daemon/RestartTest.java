@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ class RestartTest {
     }
 
     @Test
+    @Tag("full")
     void aDamagedForeignOrMissingLogIsRebuiltOnceTheOthersHaveALeader(@TempDir Path aside)
             throws Exception {
         TestNode two = cluster.addManager();

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +83,7 @@ class MembershipIT {
     }
 
     @Test
+    @Tag("full")
     void aManagerReturnsWhoseRemovalWasFinishedByTheNextLeader() throws Exception {
         var slow =
                 new RaftSettings.Elections(
@@ -131,6 +133,7 @@ class MembershipIT {
     }
 
     @Test
+    @Tag("full")
     void aJoinerThatDoesNotAnswerHarmsNobody() throws Exception {
         try (TestGroup group = TestGroup.of(2, directory)) {
             TestManager leader = group.leader();

@@ -6,6 +6,7 @@ import belt.core.Deadline;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ class SnapshotIT {
     }
 
     @Test
+    @Tag("full")
     void takesASnapshotAfterSoManyBytesToo() throws Exception {
         try (TestGroup group =
                 TestGroup.of(

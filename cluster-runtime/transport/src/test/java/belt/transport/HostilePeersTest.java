@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Broken, unusual and malicious peers: the server stays stable and continues to serve all others.
@@ -77,6 +78,7 @@ class HostilePeersTest {
     }
 
     @Test
+    @Tag("full")
     void anUnfinishedHandshakeEndsAtItsDeadlineAndTheNextIsServed() throws Exception {
         var server = serve(1, Duration.ofSeconds(5)); // the good handshake has it too
         try (var stuck = socket(server)) {

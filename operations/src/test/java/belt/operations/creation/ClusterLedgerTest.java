@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ class ClusterLedgerTest {
     }
 
     @Test
+    @Tag("full")
     void threeThousandMachinesInBatchesOfTenAreAFewWritesOfTheInventory() throws IOException {
         Set<Object> writes = new HashSet<>();
         for (int batch = 0; batch < 300; batch++) {

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class OwnHostKeyIT {
     @TempDir private Path folder;
 
@@ -23,7 +24,6 @@ class OwnHostKeyIT {
     }
 
     @Test
-    @Tag("full")
     void isShownOnceSystemdHasReloadedTheServer() throws Exception {
         exchange("systemd");
     }

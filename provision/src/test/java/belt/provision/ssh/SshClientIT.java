@@ -182,6 +182,7 @@ class SshClientIT {
 
     /// All forms in which ssh-keygen writes a key; some contain their public part only in encrypted form.
     @Test
+    @Tag("full")
     void asksForAPassphraseOnceForAllWhoWait() throws Exception {
         for (String[] form :
                 List.of(

@@ -288,6 +288,7 @@ class ContainerIT {
     }
 
     @Test
+    @Tag("full")
     void noticesWhatARestartOfTheEngineDidToItsContainers() throws Exception {
         node.run(task, shell("sleep 60"));
         node.await(task, TaskState.RUNNING);

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +83,7 @@ class TaskLogTest {
     }
 
     @Test
+    @Tag("full")
     void emptiesTheRawFileAndRotatesTheLog() throws Exception {
         String line = "x".repeat(999) + "\n";
         LogPump pump = pump();

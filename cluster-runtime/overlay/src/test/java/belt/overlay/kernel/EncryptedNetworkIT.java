@@ -273,6 +273,7 @@ class EncryptedNetworkIT {
     }
 
     @Test
+    @Tag("full")
     void withoutAKeyThereIsNoTraffic() throws Exception {
         assertThat(arrives(containers.getFirst(), TIMEOUT)).isTrue();
         KernelNetworks first = networks.getFirst();

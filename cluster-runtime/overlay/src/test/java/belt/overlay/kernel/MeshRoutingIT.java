@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Published ports on hosts that have routes, marks and addresses of their own. Both nodes filter reverse paths strictly.
+@Tag("full")
 class MeshRoutingIT {
     private TwoNodes cluster;
     private String node = "";
@@ -180,7 +181,6 @@ class MeshRoutingIT {
     }
 
     @Test
-    @Tag("full")
     void othersKeepTheirMarksAndDoNotTakeTheMeshsPackets() throws Exception {
         sh(
                 node,
@@ -218,7 +218,6 @@ class MeshRoutingIT {
     }
 
     @Test
-    @Tag("full")
     void connectionsSurviveTheUpgradeFromABuildThatRoutedTheRange() throws Exception {
         cluster.networks.getFirst().close();
         cluster.lab.echo(cluster.client, 7);

@@ -23,9 +23,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Nodes on one switch, each with another fault, all in one examination.
+@Tag("full")
 class PathProbeIT {
     private static final int GOOD = 1;
     private static final int ALSO_GOOD = 2;

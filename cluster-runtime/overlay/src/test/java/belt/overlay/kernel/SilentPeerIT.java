@@ -25,11 +25,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /// The first of two nodes watches the second. No leader tells it anything.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class SilentPeerIT {
     private static final String FIRST = "10.9.0.1";
     private static final String SECOND = "10.9.0.2";

@@ -22,11 +22,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// After any faults exactly the requested machines exist, each once and under its name; after the delete nothing is
 /// left. The caller only looks by batch and asks again, as `belt resume` does.
+@Tag("full")
 class AwsChaosTest {
     /// `-Dbelt.seeds=500` tries more.
     private static final int SEEDS = Integer.getInteger("belt.seeds", 5);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ class AccountLimiterIT {
     }
 
     @Test
+    @Tag("full")
     void severalProcessesKeepToOneLimit() throws Exception {
         var processes = new ArrayList<Process>();
         for (int i = 0; i < 3; i++) {
