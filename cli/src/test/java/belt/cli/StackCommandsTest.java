@@ -9,9 +9,11 @@ import belt.client.ServiceSummary;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTasks;
 import belt.operations.state.Workspace;
+import belt.operations.why.Explainer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -144,15 +146,30 @@ class StackCommandsTest {
         run.belt(0, "stack", "deploy", "-d", "-c", "shop.yaml", "shop");
         world.served().nodes().awaitRunning("shop_api", 1);
         var task = world.served().nodes().tasks().running().getFirst();
+        var begunEarlier = new Explainer(api, InstantSource.system());
         task.print("going into the background");
         task.exit(0);
-        Await.until("it has ended", () -> api.requireService("shop_api").running() == 0);
+        Await.until("it has ended", () -> api.services().getFirst().running() == 0);
+        assertThat(begunEarlier.explain("shop_api").reasons())
+                .anyMatch(reason -> reason.startsWith("1 task ended with exit code 0"));
         run.belt(0, "why", "shop_api");
         assertThat(run.out)
                 .contains("1 task ended with exit code 0")
                 .endsWith("its last log line: going into the background\n");
         run.belt(5, "why", "api");
         assertThat(run.err).contains("STACK_NAME: shop_api");
+    }
+
+    @Test
+    void whyCountsAServiceHoweverItIsNamed() throws IOException {
+        Files.writeString(
+                folder.resolve("shop.yaml"),
+                "services: {api: {image: hello, deploy: {mode: global}}}\n");
+        run.belt(0, "stack", "deploy", "-d", "-c", "shop.yaml", "shop");
+        String task = world.served().nodes().awaitRunning("shop_api", 1).getFirst().id();
+        run.belt(0, "why", api.requireService("shop_api").id().substring(0, 12));
+        assertThat(run.out).startsWith("shop_api: 1 of 1 task runs");
+        assertThat(new Explainer(api, InstantSource.system()).explain(task).nodes()).isEmpty();
     }
 
     @Test

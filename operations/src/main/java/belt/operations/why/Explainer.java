@@ -67,7 +67,7 @@ public final class Explainer {
                 .or(() -> findInSlot(name).map(this::task))
                 .or(() -> findRouted(name).map(this::service))
                 .or(() -> groups().findGroup(name, nodes::all))
-                .or(() -> client.findService(name).map(this::service))
+                .or(() -> client.findService(name).map(this::counted).map(this::service))
                 .or(() -> found(() -> client.requireTask(name)).map(this::task))
                 .or(() -> found(() -> client.requireNode(name)).map(this::node))
                 .orElseThrow(() -> unknown(name));
@@ -130,6 +130,11 @@ public final class Explainer {
                 .findFirst();
     }
 
+    /// Only the list says how many tasks a service has and wants.
+    private ServiceSummary counted(ServiceSummary service) {
+        return findService(service.id()).orElse(service);
+    }
+
     /// The service of a host name; of several the one nearest to the root.
     private Optional<ServiceSummary> findRouted(String host) {
         return services.stream()
@@ -183,11 +188,6 @@ public final class Explainer {
         List<TaskSummary> tasks = sample.tasks();
         long complete =
                 tasks.stream().filter(task -> task.state().word().equals("complete")).count();
-        long running =
-                sample.omittedRunning()
-                        + tasks.stream()
-                                .filter(task -> task.running() && task.desired().equals("running"))
-                                .count();
         String state =
                 service.isJob()
                         ? service.running()
@@ -195,13 +195,20 @@ public final class Explainer {
                                 + complete
                                 + " complete"
                                 + JobRun.findNext(service).map(next -> "; " + next).orElse("")
-                        : running
+                        : running(sample)
                                 + " of "
                                 + Words.count(Math.toIntExact(service.desired()), "task")
                                 + (service.desired() == 1 ? " runs" : " run");
         return withScaling(
                 withRoutes(ofTasks("service", service.name(), state, service, sample), service),
                 service);
+    }
+
+    private static long running(TaskSummary.Sample sample) {
+        return sample.omittedRunning()
+                + sample.tasks().stream()
+                        .filter(task -> task.running() && task.desired().equals("running"))
+                        .count();
     }
 
     private Explanation withScaling(Explanation why, ServiceSummary service) {
@@ -255,7 +262,7 @@ public final class Explainer {
     }
 
     private Explanation task(TaskSummary task) {
-        ServiceSummary service = client.requireService(task.serviceId());
+        ServiceSummary service = counted(client.requireService(task.serviceId()));
         var slot = new TaskName(service.name(), TaskName.slotOf(task), "");
         var ofSlot = new TaskSummary.Sample(slot.tasks(client, service), Map.of());
         String error = Reasons.hasFailed(task) ? Reasons.error(task) : "";
@@ -282,8 +289,10 @@ public final class Explainer {
                         : tasks.stream().filter(task -> !Reasons.hasFailed(task)).toList();
         var reasons = new ArrayList<>(Reasons.ofTasks(telling, task -> name(task) + on(task)));
         reasons.addAll(Reasons.ofOmitted(sample.omitted()));
+        // by these tasks: the service's own count was read before them
+        boolean whole = running(sample) >= (kind.equals("task") ? 1 : service.desired());
         List<TaskSummary> ended =
-                service.isJob() || !verdicts.isEmpty() || service.missing() == 0
+                service.isJob() || !verdicts.isEmpty() || whole
                         ? List.of()
                         : tasks.stream()
                                 .filter(task -> task.state().word().equals("complete"))
