@@ -45,6 +45,7 @@ if [ "$report" = 3 ]; then
     echo "to install dev/packages.txt and skip nothing:  sudo .ci/run"
     [ -n "${BELT_SKIP_NOTHING:-}" ] || report=0
 fi
+[ "$code" = 0 ] || echo "the build ended at its failure: what Maven lists as SKIPPED has not run, and is not counted here"
 [ "$tests$whole" != verify1 ] || echo "left out for their time: more clusters, fault schedules, outside clients, benches:  sudo dev/check --full"
 [ "$code" != 0 ] || code=$report
 exit "$code"

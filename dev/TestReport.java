@@ -23,6 +23,7 @@ final class TestReport {
 
     private final Map<String, Double> seconds = new TreeMap<>();
     private final List<String> failed = new ArrayList<>();
+    private final Set<String> repeats = new TreeSet<>();
     private final Map<String, Set<String>> skippedByReason = new TreeMap<>();
     private int passed;
     private int skipped;
@@ -31,9 +32,10 @@ final class TestReport {
         var report = new TestReport();
         FileTime start = Files.getLastModifiedTime(Path.of(arguments[1]));
         var parser = DocumentBuilderFactory.newInstance().newDocumentBuilder();
-        for (Path file : reports(Path.of(arguments[0]))) {
+        Path root = Path.of(arguments[0]);
+        for (Path file : reports(root)) {
             if (Files.getLastModifiedTime(file).compareTo(start) >= 0) {
-                report.add(parser.parse(file.toFile()).getDocumentElement());
+                report.add(root.relativize(file), parser.parse(file.toFile()).getDocumentElement());
             }
         }
         report.print();
@@ -55,7 +57,7 @@ final class TestReport {
         return reports;
     }
 
-    private void add(Element suite) {
+    private void add(Path file, Element suite) {
         String name = suite.getAttribute("name").replaceFirst(".*\\.", "");
         // the time of a class includes that of its nested ones
         seconds.merge(
@@ -68,6 +70,7 @@ final class TestReport {
             var skip = (Element) test.getElementsByTagName("skipped").item(0);
             if (test.getElementsByTagName("failure").getLength() + test.getElementsByTagName("error").getLength() > 0) {
                 failed.add(test.getAttribute("classname").replaceFirst(".*\\.", "") + "." + test.getAttribute("name"));
+                repeats.add(repeat(file, name.replaceFirst("\\$.*", "")));
             } else if (skip != null) {
                 skipped++;
                 skippedByReason.computeIfAbsent(reason(skip), _ -> new TreeSet<>()).add(name);
@@ -75,6 +78,15 @@ final class TestReport {
                 passed++;
             }
         }
+    }
+
+    /// The command that runs one class.
+    ///
+    /// @param report `MODULE/target/…-reports/FILE`
+    private static String repeat(Path report, String name) {
+        Path module = report.getParent().getParent().getParent();
+        String run = report.getParent().endsWith("failsafe-reports") ? "verify -Dit.test=" : "test -Dtest=";
+        return "./mvnw -Dbelt.quick=tests -pl " + module + " -am " + run + name;
     }
 
     private static String reason(Element skip) {
@@ -96,6 +108,7 @@ final class TestReport {
                     .forEach(each -> System.out.printf("%6.0f s  %s%n", each.getValue(), each.getKey()));
         }
         failed.forEach(test -> System.out.println("failed: " + test));
+        repeats.forEach(command -> System.out.println("try:  " + command));
         skippedByReason.forEach((reason, classes) ->
                 System.out.println("skipped: " + String.join(", ", classes) + "\n  " + reason));
         System.out.printf("%d tests passed, %d failed, %d skipped%n", passed, failed.size(), skipped);
