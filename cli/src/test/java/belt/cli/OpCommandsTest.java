@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// `belt op` in a real cluster. The tests of each operation continue it by `belt op attach`.
 @ExtendWith(SharedCluster.Resolver.class)
+@Tag("full")
 class OpCommandsTest {
     private static final Change FIRST_UPDATE = new Change("POST /nodes/ID/update", 1);
 
@@ -74,7 +75,6 @@ class OpCommandsTest {
     }
 
     /// The belt that works hears of it when it next writes its record, after five seconds.
-    @Tag("full")
     @Test
     void aCancelledOneEndsBetweenTwoNodesAndGoesOnElsewhere(SharedCluster shared) throws Throwable {
         shared.use(cluster -> {
@@ -104,7 +104,6 @@ class OpCommandsTest {
         });
     }
 
-    @Tag("full")
     @Test
     void oneThatRunsIsFollowedToItsEnd(SharedCluster shared) throws Throwable {
         shared.use(cluster -> {
