@@ -19,6 +19,7 @@ final class Spread {
     private static final long TIMEOUT_SECONDS = 60;
 
     private sealed interface Item {
+        /// All readers get the same buffer, so each reads a duplicate with a position of its own.
         record Bytes(ByteBuffer bytes) implements Item {}
 
         record End() implements Item {}
@@ -96,7 +97,7 @@ final class Spread {
         private void next() throws IOException {
             try {
                 switch (items.take()) {
-                    case Item.Bytes(var bytes) -> now = bytes;
+                    case Item.Bytes(var bytes) -> now = bytes.duplicate();
                     case Item.End() -> ended = true;
                     case Item.Broken(var why) ->
                             throw new IOException("the body broke off: " + why);

@@ -24,6 +24,7 @@ final class FakeEngine implements AutoCloseable {
     private final Set<String> images = ConcurrentHashMap.newKeySet();
     private final Set<String> volumes = ConcurrentHashMap.newKeySet();
     private final AtomicInteger made = new AtomicInteger();
+    private final AtomicInteger loadedBytes = new AtomicInteger();
 
     private FakeEngine(String name, HttpServer server) {
         this.name = name;
@@ -47,6 +48,11 @@ final class FakeEngine implements AutoCloseable {
 
     synchronized List<JsonObject> containers() {
         return List.copyOf(containers.values());
+    }
+
+    /// The size of the last image that it was sent.
+    int loadedBytes() {
+        return loadedBytes.get();
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -80,6 +86,7 @@ final class FakeEngine implements AutoCloseable {
                 }
                 case "GET images" -> image(exchange, parts);
                 case "POST images" -> {
+                    loadedBytes.set(body.length);
                     images.add(query.replaceFirst(".*fromImage=([^&]+)&tag=([^&]+).*", "$1:$2"));
                     json(exchange, 200, "{'status':'got " + body.length + " bytes'}\n");
                 }

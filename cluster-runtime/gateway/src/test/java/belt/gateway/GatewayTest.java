@@ -178,6 +178,7 @@ class GatewayTest {
         assertThat(send("POST", "/images/load", "x".repeat(300_000)).body())
                 .contains("Loading the image... : loaded")
                 .doesNotContain("error");
+        assertThat(engines).extracting(FakeEngine::loadedBytes).containsOnly(300_000);
     }
 
     @Test

@@ -124,6 +124,9 @@ public final class RemoteEngine {
             to.write(ascii("0\r\n\r\n"));
         } catch (IOException e) {
             to.abandon(); // a body that broke off must not look complete
+        } catch (RuntimeException e) {
+            to.abandon(); // the server would wait for the rest
+            throw e;
         }
     }
 
