@@ -56,7 +56,9 @@
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss'Z'</maven.build.timestamp.format>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- without nodelay each answer of a fake server waits 40 ms for the client's acknowledgement -->
-    <belt.surefire.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Xms320m -Xmn256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes= -Dsun.net.httpserver.nodelay=true</belt.surefire.jvm>
+    <belt.surefire.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Xms320m -Xmn256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djdk.http.auth.tunneling.disabledSchemes= -Dsun.net.httpserver.nodelay=true -Djunit.jupiter.execution.timeout.default=${belt.test.timeout}</belt.surefire.jvm>
+    <!-- a test that hangs fails with its stack; tests of the full tier may take hours -->
+    <belt.test.timeout>15m</belt.test.timeout>
 
     <!-- the tests' tag "full" marks what verify leaves out -->
     <excludedGroups>full</excludedGroups>
@@ -410,6 +412,7 @@
         <groups>full</groups>
         <!-- needs QEMU, and is a part of its own in dev/check -->
         <excludedGroups>vm</excludedGroups>
+        <belt.test.timeout>1d</belt.test.timeout>
       </properties>
     </profile>
     <!-- a test that is named runs, whatever its tier -->
@@ -420,6 +423,7 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <belt.test.timeout>1d</belt.test.timeout>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
@@ -430,6 +434,7 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <belt.test.timeout>1d</belt.test.timeout>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
       <build>
@@ -449,6 +454,7 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <belt.test.timeout>1d</belt.test.timeout>
       </properties>
       <build>
         <plugins>
