@@ -22,12 +22,13 @@ if [ -z "$mvn" ]; then
     exit 1
 fi
 
-quick= tests= whole=1
+quick= tests= named= whole=1
 for word; do
     case $word in
     -Dbelt.quick=tests) quick=tests ;;
     -Dbelt.quick*) quick=program ;;
-    -Dtest=* | -Dit.test=* | -Dbelt.full | -pl) whole= ;;
+    -Dtest=* | -Dit.test=*) named=${word#*=} whole= ;;
+    -Dbelt.full | -pl) whole= ;;
     test | verify) tests=$word ;;
     esac
 done
@@ -40,12 +41,24 @@ mkdir -p "$root/target"
 : >"$root/target/tests-began"
 code=0 report=0
 "$mvn" "$@" || code=$?
+echo # Maven ends with a reset of colours and no line break
 "$jdk/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "$root/dev/TestReport.java" "$root" "$root/target/tests-began" || report=$?
 if [ "$report" = 3 ]; then
     echo "to install dev/packages.txt and skip nothing:  sudo .ci/run"
     [ -n "${BELT_SKIP_NOTHING:-}" ] || report=0
 fi
-[ "$code" = 0 ] || echo "the build ended at its failure: what Maven lists as SKIPPED has not run, and is not counted here"
+if [ "$report" = 4 ]; then
+    report=0
+    if [ "$code" = 0 ] && [ -n "$named" ]; then
+        echo "mvnw: no test is named '$named' in these modules; a class …Test needs test -Dtest=, a class …IT verify -Dit.test="
+        echo "try:  git ls-files '*Test.java' '*IT.java'"
+        report=2
+    fi
+fi
+if [ "$code" != 0 ]; then
+    [ "$report" = 1 ] || echo "the build failed outside the tests: Maven's first [ERROR] says where"
+    echo "the modules after the failure have not run, and are not counted here"
+fi
 [ "$tests$whole" != verify1 ] || echo "left out for their time: more clusters, fault schedules, outside clients, benches:  sudo dev/check --full"
 [ "$code" != 0 ] || code=$report
 exit "$code"

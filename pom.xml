@@ -436,6 +436,8 @@
         <excludedGroups/>
         <belt.test.timeout>1d</belt.test.timeout>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+        <!-- the cluster tests would wait for it -->
+        <belt.lint.skip>true</belt.lint.skip>
       </properties>
       <build>
         <plugins>

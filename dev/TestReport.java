@@ -16,7 +16,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 /// Sums up the tests of all modules that ran after a file was written: the slowest classes, what failed, what was skipped
-/// and why. `java TestReport.java ROOT FILE`; exits with 1 if a test failed, else with 3 if one was skipped.
+/// and why. `java TestReport.java ROOT FILE`; exits with 1 if a test failed, else with 3 if one was skipped, and with 4 if there was none.
 final class TestReport {
     private static final int SLOWEST = 20;
     private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
@@ -37,6 +37,9 @@ final class TestReport {
             if (Files.getLastModifiedTime(file).compareTo(start) >= 0) {
                 report.add(root.relativize(file), parser.parse(file.toFile()).getDocumentElement());
             }
+        }
+        if (report.passed + report.failed.size() + report.skipped == 0) {
+            System.exit(4);
         }
         report.print();
         System.exit(!report.failed.isEmpty() ? 1 : report.skipped > 0 ? 3 : 0);
