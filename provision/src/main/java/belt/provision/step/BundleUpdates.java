@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -201,7 +202,7 @@ public final class BundleUpdates implements AutoCloseable {
         try {
             Path archive = Files.createTempFile("belt-bundle-", ".tar.gz");
             try (var entries = new TarEntries(bundle.archive());
-                    var out = new GZIPOutputStream(Files.newOutputStream(archive), 1 << 16)) {
+                    var out = new QuickGzip(Files.newOutputStream(archive))) {
                 for (var entry = entries.next(); entry != null; entry = entries.next()) {
                     if (!entry.file() || wanted.contains(entry.path())) {
                         entries.copy(out);
@@ -212,6 +213,14 @@ public final class BundleUpdates implements AutoCloseable {
             return new NodeBundle(archive, Sha256.ofFile(archive), bundle.version(), bundle.arch());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Compresses as little as the bundle itself is: the machine waits meanwhile.
+    private static final class QuickGzip extends GZIPOutputStream {
+        QuickGzip(OutputStream out) throws IOException {
+            super(out, 1 << 16);
+            def.setLevel(Deflater.BEST_SPEED);
         }
     }
 
