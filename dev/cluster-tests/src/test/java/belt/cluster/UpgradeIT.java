@@ -98,14 +98,13 @@ class UpgradeIT {
 
         assertThat(client.answers()).containsOnlyKeys(SteadyClient.OK);
         assertThat(runningTasks()).isEqualTo(tasks);
-        for (String node : NODES) {
-            assertThat(onNode(node, "cat /opt/belt/current/.sha256")).isEqualTo(bundle());
-        }
+        String bundle = bundle();
+        assertThat(onAllNodes("cat /opt/belt/current/.sha256"))
+                .zipSatisfy(
+                        NODES, (line, node) -> assertThat(line).matches(node + "\\W+" + bundle));
         assertThat(operator.belt("node", "upgrade").succeeds().out()).isEqualTo("nothing to do\n");
         assertThat(addresses()).isEqualTo(addresses);
-        for (String node : NODES) {
-            assertThat(onNode(node, INGRESS_ROUTES)).as(node).isEmpty();
-        }
+        assertThat(onAllNodes(INGRESS_ROUTES)).isEmpty();
         assertThat(fromANeighbour()).isEqualTo("000");
     }
 
@@ -159,12 +158,8 @@ class UpgradeIT {
                                 .out()
                                 .lines()
                                 .toList());
-        for (String node : NODES) {
-            all.add(
-                    onNode(
-                            node,
-                            "grep -E '^(advertise-addr|public-addr|site):' /etc/belt/beltd.yaml"));
-        }
+        all.addAll(
+                onAllNodes("grep -E '^(advertise-addr|public-addr|site):' /etc/belt/beltd.yaml"));
         return all;
     }
 
@@ -196,6 +191,11 @@ class UpgradeIT {
 
     private String onNode(String node, String command) throws IOException, InterruptedException {
         return operator.belt("ssh", node, "--", command).succeeds().out().strip();
+    }
+
+    /// The lines of all nodes, sorted; each begins with the name of its node.
+    private List<String> onAllNodes(String command) throws IOException, InterruptedException {
+        return onNode(String.join(",", NODES), command).lines().sorted().toList();
     }
 
     private static String bundle() throws IOException {
