@@ -423,7 +423,13 @@ public sealed interface Message {
     /// @param port the UDP port of the cluster's VXLAN traffic
     /// @param mtu the size of the largest packet that passes between any two nodes; 0 from older leaders
     /// @param severalSites whether the cluster has more than one site
-    record NetworkDelivery(Network network, int port, int mtu, boolean severalSites) {
+    /// @param partial whether nodes are told of only some tasks of its large services, and ask for others
+    record NetworkDelivery(
+            Network network, int port, int mtu, boolean severalSites, boolean partial) {
+        public NetworkDelivery(Network network, int port, int mtu, boolean severalSites) {
+            this(network, port, mtu, severalSites, false);
+        }
+
         /// In a cluster of one site whose links are not known.
         public NetworkDelivery(Network network, int port) {
             this(network, port, 0, false);
@@ -473,6 +479,14 @@ public sealed interface Message {
                 List<String> names,
                 boolean serving) {
             this(key, node, host, addresses, service, names, serving, "", null);
+        }
+
+        /// The same, but without new connections.
+        public Endpoint resting() {
+            return serving
+                    ? new Endpoint(
+                            key, node, host, addresses, service, names, false, tunnelKey, peer)
+                    : this;
         }
 
         public Endpoint withTunnelKey(String other) {
@@ -709,6 +723,23 @@ public sealed interface Message {
     record Standby(List<ManagerAddress> managers, Duration within) implements Message {
         public Standby {
             managers = List.copyOf(managers);
+        }
+    }
+
+    /// ↑ Asks for the endpoints that have these addresses on a partial network. They arrive in a {@link NetworkUpdate}.
+    record FindAddresses(String network, List<String> addresses) implements Message {
+        public FindAddresses {
+            addresses = List.copyOf(addresses);
+        }
+    }
+
+    /// ↑ Which tasks of a partial network's large services have this name?
+    record FindName(long number, String network, String name) implements Message {}
+
+    /// ↓ The answer to {@link FindName}.
+    record FoundName(long number, List<String> addresses) implements Message {
+        public FoundName {
+            addresses = List.copyOf(addresses);
         }
     }
 }

@@ -101,6 +101,9 @@ class MessageCodecTest {
                         "MeasureUsage",
                         "UsageReport",
                         "SpotNotice",
-                        "Standby");
+                        "Standby",
+                        "FindAddresses",
+                        "FindName",
+                        "FoundName");
     }
 }

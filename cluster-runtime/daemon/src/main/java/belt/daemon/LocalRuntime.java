@@ -8,6 +8,7 @@ import belt.agent.describe.NodeDescriber;
 import belt.agent.exec.ExecExecutor;
 import belt.agent.image.NodeImages;
 import belt.agent.ingress.IngressForwarder;
+import belt.agent.network.LeaderDirectory;
 import belt.agent.network.NodeNetworks;
 import belt.agent.task.Executor;
 import belt.agent.task.RuntimeExecutor;
@@ -321,6 +322,11 @@ final class LocalRuntime implements NodeHost {
         }
         CompletableFuture<Void> applied = networks.apply(update);
         return update.full() && recovery != null ? applied.thenRun(recovery::connected) : applied;
+    }
+
+    @Override
+    public Optional<LeaderDirectory> directory() {
+        return Optional.ofNullable(networks).map(NodeNetworks::directory);
     }
 
     @Override

@@ -57,6 +57,21 @@ public final class ArpSocket implements AutoCloseable {
         return claims;
     }
 
+    /// The addresses for which others have asked since the last call, from at most so many messages.
+    public List<String> questions(int limit) {
+        var addresses = new ArrayList<String>();
+        for (int count = 0; count < limit; count++) {
+            ByteBuffer in = socket.receive();
+            if (in == null) {
+                break;
+            }
+            if (in.getShort(6) == REQUEST) {
+                addresses.add(Sockets.ipv4(in, 24));
+            }
+        }
+        return addresses;
+    }
+
     @Override
     public void close() {
         socket.close();

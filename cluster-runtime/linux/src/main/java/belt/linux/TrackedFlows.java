@@ -68,6 +68,27 @@ public final class TrackedFlows {
         }
     }
 
+    /// The addresses at both ends of all flows; of a redirected one, those of the client and of the real server.
+    public static Set<String> peers() {
+        var peers = new HashSet<String>();
+        try (var kernel = new Netlink()) {
+            kernel.ask(
+                    GET,
+                    Netlink.DUMP,
+                    0,
+                    new byte[0],
+                    answer -> {
+                        Map<Integer, ByteBuffer> flow = Netlink.attributes(answer);
+                        for (int direction : List.of(ORIGINAL, REPLY)) {
+                            Optional.ofNullable(flow.get(direction))
+                                    .flatMap(tuple -> address(tuple, SOURCE))
+                                    .ifPresent(each -> peers.add(each.getHostAddress()));
+                        }
+                    });
+        }
+        return peers;
+    }
+
     private static int delete(Function<Map<Integer, ByteBuffer>, Optional<Flow>> which) {
         try (var kernel = new Netlink()) {
             var found = new ArrayList<Flow>();

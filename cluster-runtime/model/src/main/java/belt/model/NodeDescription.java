@@ -67,6 +67,9 @@ public record NodeDescription(
     /// The feature of a beltd that serves routes as the leader, and waits for the port of a starting process.
     public static final String HTTPS = "https";
 
+    /// The node asks the leader for the tasks of large services that it has not been told of.
+    public static final String LOOKUPS = "lookups";
+
     public NodeDescription {
         features = List.copyOf(features);
         routes = List.copyOf(routes);
@@ -227,6 +230,10 @@ public record NodeDescription(
     /// Whether its beltd keeps claims on volumes.
     public boolean knowsClaims() {
         return features.contains(CLAIMS);
+    }
+
+    public boolean knowsLookups() {
+        return features.contains(LOOKUPS);
     }
 
     public boolean knowsHttps() {

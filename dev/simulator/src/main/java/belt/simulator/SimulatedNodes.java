@@ -239,7 +239,7 @@ final class SimulatedNodes implements AutoCloseable {
 
     /// Nodes that join from now on get the cluster's networks. They count the endpoints, and program no kernel.
     void withNetworks() {
-        features = List.of(NodeDescription.NETWORKS);
+        features = List.of(NodeDescription.NETWORKS, NodeDescription.LOOKUPS);
     }
 
     /// How many endpoints all nodes have received.

@@ -54,7 +54,8 @@ public final class NodeDescriber {
                     NodeDescription.HISTORY,
                     NodeDescription.HTTPS,
                     NodeDescription.CLAIMS,
-                    NodeDescription.SITES);
+                    NodeDescription.SITES,
+                    NodeDescription.LOOKUPS);
 
     private final String hostname;
     private final String beltVersion;

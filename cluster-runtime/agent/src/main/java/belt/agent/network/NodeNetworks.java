@@ -24,6 +24,7 @@ import belt.overlay.kernel.KernelNetworks;
 import belt.overlay.kernel.NetworkNamespaces;
 import belt.overlay.kernel.TaskNetworks;
 import belt.overlay.kernel.TunnelKeys;
+import belt.overlay.lookup.AddressLookups;
 import belt.overlay.names.NameIndex;
 import belt.overlay.names.NameServer;
 import belt.overlay.peers.PeerWatch;
@@ -71,6 +72,8 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     private final KernelNetworks kernel;
     private final NodeDiagnosis diagnosis;
     private final PeerWatch peers;
+    private final LeaderDirectory directory = new LeaderDirectory();
+    private final AddressLookups lookups;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -94,7 +97,8 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
         this.tunnelKeys = tunnelKeys;
         this.engine = engine == null ? null : new EngineMirror(engine.networks());
         this.ports = new PublishedPorts(forwarder);
-        this.names = new NameServer(index, resolvers, new SplittableRandom());
+        this.lookups = new AddressLookups(host, index::has, directory);
+        this.names = new NameServer(index, directory, resolvers, new SplittableRandom());
         this.kernel = new KernelNetworks(host, ports::isOurs, tunnelKeys, new Names());
         this.diagnosis = new NodeDiagnosis(host, kernel);
         this.peers = new PeerWatch(host, this::pingTargets, this::avoid);
@@ -102,6 +106,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
                 (port, protocol) -> kernel.recheck(List.of(new PortKey(port, protocol))));
         this.file.read().ifPresent(this::take);
         peers.start();
+        lookups.start();
         planPath();
     }
 
@@ -109,6 +114,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
         @Override
         public void opened(Network network, NetNamespace namespace) {
             peers.opened(network.id());
+            lookups.opened(network.id());
             try {
                 names.open(network, namespace);
             } catch (BeltException e) {
@@ -180,7 +186,14 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
             ports.apply(update, touched, table);
             changed.signalAll();
             peers.changed();
-            return kernel.apply(overlays(update));
+            List<Network> partial =
+                    table.networks().stream()
+                            .filter(NetworkDelivery::partial)
+                            .map(NetworkDelivery::network)
+                            .toList();
+            boolean withdraws = update.full() || !update.removedEndpoints().isEmpty();
+            return kernel.apply(overlays(update))
+                    .thenRun(() -> lookups.applied(partial, withdraws));
         } finally {
             lock.unlock();
         }
@@ -336,6 +349,11 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
 
     KernelNetworks kernel() {
         return kernel;
+    }
+
+    /// The questions to the leader about partial networks.
+    public LeaderDirectory directory() {
+        return directory;
     }
 
     /// This node's answers to `belt doctor`.
@@ -526,6 +544,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     public void close() {
         save();
         peers.close();
+        lookups.close();
         kernel.close();
         names.close();
     }

@@ -354,6 +354,8 @@ public final class Dispatcher implements AutoCloseable {
             case Message.LogChunk chunk -> logs.chunk(link.nodeId(), chunk);
             case Message.LogEnd end -> logs.end(link.nodeId(), end);
             case Message.FileRequest request -> link.send(files.answer(link.nodeId(), request));
+            case Message.FindAddresses question -> networks.find(session, question);
+            case Message.FindName question -> link.send(networks.find(session, question));
             case Message.NetworksApplied(var revision) -> session.appliedRevision = revision;
             default ->
                     LOG.debug(

@@ -1,5 +1,6 @@
 package belt.control.dispatcher;
 
+import belt.api.Message;
 import belt.api.Message.Endpoint;
 import belt.api.Message.EndpointKey;
 import belt.api.Message.Gateway;
@@ -8,6 +9,8 @@ import belt.api.Message.NetworkService;
 import belt.model.AttachedContainer;
 import belt.model.Cluster;
 import belt.model.Network;
+import belt.model.NetworkAttachment;
+import belt.model.NetworkSpec;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeState;
@@ -32,12 +35,17 @@ import org.slf4j.LoggerFactory;
 
 /// Sends each node the state of the networks that it needs: those of its tasks, and the ingress network, through which
 /// every node accepts client connections. The cost of a change is proportional to its size, for each node that it
-/// concerns. Used only by the dispatcher's thread.
+/// concerns; the endpoints of {@link LargeServices} concern only some. Used only by the dispatcher's thread.
 final class NetworkFeed {
     private static final Logger LOG = LoggerFactory.getLogger(NetworkFeed.class);
 
     private final Store store;
     private final Topology topology = new Topology();
+    private final LargeServices.Limits limits;
+    private final LargeServices large;
+
+    /// The networks that have endpoints of large services, with these.
+    private final Map<String, PartialNetwork> partial = new HashMap<>();
 
     // the state already sent, which is compared with the current one
     private final Map<String, Map<String, Endpoint>> endpoints = new HashMap<>();
@@ -48,13 +56,22 @@ final class NetworkFeed {
     /// The number of endpoints of each node on a network, by the nodes' numbers.
     private final Map<String, Map<Long, Integer>> hosts = new HashMap<>();
 
+    /// The same without those of large services.
+    private final Map<String, Map<Long, Integer>> smallHosts = new HashMap<>();
+
     private final Map<Long, Session> sessions = new LinkedHashMap<>();
     private final Set<Session> touched = new LinkedHashSet<>();
     private String ingress = "";
     private long revision;
 
     NetworkFeed(Store store) {
+        this(store, LargeServices.Limits.DEFAULT);
+    }
+
+    NetworkFeed(Store store, LargeServices.Limits limits) {
         this.store = store;
+        this.limits = limits;
+        this.large = new LargeServices(limits);
     }
 
     /// Rereads the whole state.
@@ -64,14 +81,18 @@ final class NetworkFeed {
         ports.clear();
         gateways.clear();
         hosts.clear();
+        smallHosts.clear();
+        partial.clear();
         topology.clear();
         store.read(view -> {
             view.nodes().forEach(node -> topology.changed(null, node));
             ingress = view.ingress().map(Network::id).orElse("");
+            large.open(view);
             view.tasks().forEach(task -> taskChanged(null, task, view));
             view.attachedContainers().forEach(each -> attachedChanged(null, each, view));
             view.services().forEach(service -> serviceChanged(null, service, view));
             view.nodes().forEach(node -> gatewayChanged(null, node));
+            share(view, true);
             sessions.values().forEach(session -> tellAll(session, view));
             return true;
         });
@@ -94,10 +115,18 @@ final class NetworkFeed {
 
     void observe(List<Change> changes) {
         Topology.Shape shape = topology.shape();
+        boolean mayGrow = false;
         for (Change change : changes) {
             if (change instanceof Change.OfNode(var before, var after)) {
                 topology.changed(before, after);
+                mayGrow |= before == null;
             }
+            mayGrow |= change instanceof Change.OfService;
+        }
+        if (mayGrow && store.read(large::addGrown).stream().anyMatch(this::isToldToAll)) {
+            LOG.info("a service has become large: nodes are told of only some of its tasks");
+            open();
+            return;
         }
         if (!shape.equals(topology.shape())) {
             LOG.info("networks follow the nodes' links: {}", topology.shape());
@@ -125,8 +154,18 @@ final class NetworkFeed {
         });
     }
 
+    private boolean isToldToAll(ServiceId service) {
+        return endpoints.values().stream()
+                .flatMap(all -> all.values().stream())
+                .anyMatch(each -> service.equals(each.service()));
+    }
+
     /// Sends the collected changes.
     void publish() {
+        if (store.read(this::review)) {
+            LOG.info("a service is large no more: nodes are told of all its tasks");
+            open();
+        }
         if (touched.isEmpty()) {
             return;
         }
@@ -142,16 +181,24 @@ final class NetworkFeed {
         touched.clear();
     }
 
-    /// The nodes that may send new connections to a task: all that are on one of its networks.
+    /// The nodes that may send new connections to a task: all that know of it.
     Set<Session> sendersTo(Task task) {
         var senders = new LinkedHashSet<Session>();
-        task.attachments().forEach(each -> senders.addAll(told(each.network())));
+        for (NetworkAttachment each : task.attachments()) {
+            PartialNetwork part = partial.get(each.network());
+            Endpoint shared = part == null ? null : part.find(task.id().value());
+            senders.addAll(
+                    part == null || shared == null
+                            ? told(each.network())
+                            : connected(part.told(shared.node())));
+        }
         return senders;
     }
 
     /// The services that accept new connections.
     Set<ServiceId> served() {
         var services = new HashSet<ServiceId>();
+        partial.values().forEach(part -> services.addAll(part.served()));
         for (Map<String, Endpoint> all : endpoints.values()) {
             for (Endpoint each : all.values()) {
                 if (each.serving() && each.service() != null) {
@@ -166,10 +213,144 @@ final class NetworkFeed {
     private Collection<Session> told(String network) {
         return network.equals(ingress)
                 ? sessions.values()
-                : hosts.getOrDefault(network, Map.of()).keySet().stream()
-                        .map(sessions::get)
-                        .filter(Objects::nonNull)
-                        .toList();
+                : connected(hosts.getOrDefault(network, Map.of()).keySet());
+    }
+
+    private List<Session> connected(Collection<Long> nodes) {
+        return nodes.stream().map(sessions::get).filter(Objects::nonNull).toList();
+    }
+
+    // ---- large services ----
+
+    /// Answers with the next update.
+    void find(Session session, Message.FindAddresses question) {
+        PartialNetwork part = partial.get(question.network());
+        if (part != null) {
+            question.addresses().forEach(address -> part.introduce(session.nodeNumber, address));
+        }
+    }
+
+    Message.FoundName find(Session session, Message.FindName question) {
+        PartialNetwork part = partial.get(question.network());
+        return new Message.FoundName(
+                question.number(),
+                part == null
+                        ? List.of()
+                        : part.resolve(session.nodeNumber, question.name(), limits.share()));
+    }
+
+    /// @return whether a service that has endpoints is large no more
+    private boolean review(View view) {
+        for (String network : List.copyOf(partial.keySet())) {
+            if (Objects.requireNonNull(partial.get(network)).isEmpty()) {
+                makeWhole(network, view);
+            }
+        }
+        share(view, false);
+        return large.removeShrunk(view, this::sharedSize).stream()
+                .anyMatch(service -> sharedSize(service) > 0);
+    }
+
+    private int sharedSize(ServiceId service) {
+        return partial.values().stream().mapToInt(part -> part.size(service)).max().orElse(0);
+    }
+
+    private void share(View view, boolean atOnce) {
+        for (PartialNetwork part : partial.values()) {
+            part.share(
+                    System.nanoTime(),
+                    atOnce,
+                    id -> view.service(id).map(each -> LargeServices.wanted(each, view)).orElse(0),
+                    limits.share());
+        }
+    }
+
+    /// Where an endpoint is kept if it is one of a large service.
+    private @Nullable PartialNetwork partOf(Endpoint endpoint, View view) {
+        ServiceId service = endpoint.service();
+        String network = endpoint.key().network();
+        if (service == null
+                || !large.contains(service)
+                || endpoints.getOrDefault(network, Map.of()).containsKey(endpoint.key().id())) {
+            return null;
+        }
+        PartialNetwork part = partial.get(network);
+        return part != null || view.network(network).filter(NetworkFeed::mayBePartial).isEmpty()
+                ? part
+                : makePartial(network, view);
+    }
+
+    /// Nodes ask only for IPv4 addresses.
+    private static boolean mayBePartial(Network network) {
+        return network.spec().driver().equals(NetworkSpec.OVERLAY)
+                && network.subnets().stream().noneMatch(each -> each.range().contains(":"));
+    }
+
+    private PartialNetwork makePartial(String network, View view) {
+        var part = new PartialNetwork(new Sender(network));
+        partial.put(network, part);
+        nodesOn(network).forEach(node -> place(network, node));
+        tell(network, session -> tellSettings(session, network, view));
+        return part;
+    }
+
+    private void makeWhole(String network, View view) {
+        PartialNetwork former = Objects.requireNonNull(partial.remove(network));
+        tell(network, session -> tellSettings(session, network, view));
+        if (network.equals(ingress)) {
+            sessions.forEach((node, session) ->
+                    former.told(node).forEach(other -> tellGateway(session, other)));
+        }
+    }
+
+    private Set<Long> nodesOn(String network) {
+        return network.equals(ingress)
+                ? gateways.keySet()
+                : hosts.getOrDefault(network, Map.of()).keySet();
+    }
+
+    /// A node with another task or container knows all: that may be a proxy for all tasks, or a database that all call.
+    private void place(String network, long node) {
+        PartialNetwork part = partial.get(network);
+        if (part == null) {
+            return;
+        }
+        if (nodesOn(network).contains(node)) {
+            part.place(
+                    node,
+                    large.isOlder(node) || (!network.equals(ingress) && hasSmall(network, node)));
+        } else {
+            part.leave(node);
+        }
+    }
+
+    private boolean hasSmall(String network, long node) {
+        return smallHosts.getOrDefault(network, Map.of()).containsKey(node);
+    }
+
+    private final class Sender implements PartialNetwork.Sender {
+        private final String network;
+
+        Sender(String network) {
+            this.network = network;
+        }
+
+        @Override
+        public void endpoint(long node, EndpointKey key, @Nullable Endpoint endpoint) {
+            Session session = sessions.get(node);
+            if (session != null) {
+                session.pendingUpdate.endpoint(key, endpoint);
+                touched.add(session);
+            }
+        }
+
+        @Override
+        public void pair(long node, long other) {
+            Session session = sessions.get(node);
+            if (session != null && network.equals(ingress)) {
+                tellGateway(session, other);
+            }
+        }
     }
 
     // ---- tasks and containers ----
@@ -223,24 +404,40 @@ final class NetworkFeed {
     }
 
     private void put(Endpoint endpoint, View view) {
-        String network = endpoint.key().network();
+        EndpointKey key = endpoint.key();
+        PartialNetwork part = partOf(endpoint, view);
         Endpoint before =
-                endpoints
-                        .computeIfAbsent(network, _ -> new LinkedHashMap<>())
-                        .put(endpoint.key().id(), endpoint);
+                part != null
+                        ? part.find(key.id())
+                        : endpoints.getOrDefault(key.network(), Map.of()).get(key.id());
         if (endpoint.equals(before)) {
             return;
         }
-        if (before == null || before.node() != endpoint.node()) {
-            if (before != null) {
-                needsLess(before.node(), network);
-            }
-            needsMore(endpoint.node(), network, view);
+        if (before != null && before.node() != endpoint.node()) {
+            remove(key);
+            before = null;
         }
-        tell(network, session -> session.pendingUpdate.endpoint(endpoint.key(), endpoint));
+        if (before == null) {
+            needsMore(endpoint.node(), key.network(), part == null, view);
+        }
+        if (part != null) {
+            part.put(before, endpoint);
+        } else {
+            endpoints
+                    .computeIfAbsent(key.network(), _ -> new LinkedHashMap<>())
+                    .put(key.id(), endpoint);
+            tell(key.network(), session -> session.pendingUpdate.endpoint(key, endpoint));
+        }
     }
 
     private void remove(EndpointKey key) {
+        PartialNetwork part = partial.get(key.network());
+        Endpoint shared = part == null ? null : part.find(key.id());
+        if (part != null && shared != null) {
+            part.remove(shared);
+            needsLess(shared.node(), key.network(), false);
+            return;
+        }
         Map<String, Endpoint> all = endpoints.get(key.network());
         Endpoint before = all == null ? null : all.remove(key.id());
         if (all == null || before == null) {
@@ -250,40 +447,56 @@ final class NetworkFeed {
             endpoints.remove(key.network());
         }
         tell(key.network(), session -> session.pendingUpdate.endpoint(key, null));
-        needsLess(before.node(), key.network());
+        needsLess(before.node(), key.network(), true);
     }
 
-    private void needsMore(long node, String network, View view) {
-        Map<Long, Integer> own = hosts.computeIfAbsent(network, _ -> new HashMap<>());
-        Session session = sessions.get(node);
-        if (own.merge(node, 1, Integer::sum) == 1 && session != null) {
-            if (network.equals(ingress)) {
-                gateways.forEach(session.pendingUpdate::gateway);
-            } else {
-                tellNetwork(session, network, view);
-            }
-            touched.add(session);
+    private void needsMore(long node, String network, boolean small, View view) {
+        boolean joins = count(hosts, network, node, 1) == 1;
+        boolean firstSmall = small && count(smallHosts, network, node, 1) == 1;
+        if (joins || firstSmall) {
+            place(network, node);
         }
-    }
-
-    private void needsLess(long node, String network) {
-        Map<Long, Integer> own = hosts.getOrDefault(network, Map.of());
-        if (own.isEmpty() || own.merge(node, -1, Integer::sum) > 0) {
+        Session session = sessions.get(node);
+        if (session == null) {
             return;
         }
-        own.remove(node);
-        if (own.isEmpty()) {
-            hosts.remove(network);
+        if (network.equals(ingress) && firstSmall) {
+            gateways.keySet().forEach(each -> tellGateway(session, each));
+        } else if (!network.equals(ingress) && joins) {
+            tellNetwork(session, network, view);
+            touched.add(session);
+        }
+    }
+
+    private void needsLess(long node, String network, boolean small) {
+        boolean leaves = count(hosts, network, node, -1) == 0;
+        boolean lastSmall = small && count(smallHosts, network, node, -1) == 0;
+        if (leaves || lastSmall) {
+            place(network, node);
         }
         Session session = sessions.get(node);
-        if (session != null && network.equals(ingress)) {
-            gateways.keySet().stream()
-                    .filter(each -> each != node)
-                    .forEach(each -> session.pendingUpdate.gateway(each, null));
-            touched.add(session);
-        } else if (session != null) {
+        if (session == null) {
+            return;
+        }
+        if (network.equals(ingress) && lastSmall) {
+            gateways.keySet().forEach(each -> tellGateway(session, each));
+        } else if (!network.equals(ingress) && leaves) {
             forget(session, network);
         }
+    }
+
+    /// Changes the number of a node's endpoints on a network, and returns it.
+    private static int count(
+            Map<String, Map<Long, Integer>> counts, String network, long node, int step) {
+        Map<Long, Integer> own = counts.computeIfAbsent(network, _ -> new HashMap<>());
+        int count = own.merge(node, step, Integer::sum);
+        if (count == 0) {
+            own.remove(node);
+            if (own.isEmpty()) {
+                counts.remove(network);
+            }
+        }
+        return count;
     }
 
     private void forget(Session session, String network) {
@@ -370,6 +583,10 @@ final class NetworkFeed {
     }
 
     private void nodeChanged(@Nullable Node before, @Nullable Node after, View view) {
+        Node known = after == null ? before : after;
+        if (known != null && large.nodeChanged(known.number(), after) && after != null) {
+            partial.keySet().forEach(network -> place(network, known.number()));
+        }
         gatewayChanged(before, after);
         if (before == null || after == null) {
             return;
@@ -417,13 +634,22 @@ final class NetworkFeed {
                 touched.add(session);
             }
         }
+        place(ingress, known.number());
     }
 
-    /// Nodes with tasks on the ingress network send replies back through all others. Each node must also have its own
+    private void tellGateway(Session session, long node) {
+        session.pendingUpdate.gateway(
+                node, needsGateway(session, node) ? gateways.get(node) : null);
+        touched.add(session);
+    }
+
+    /// Nodes with tasks on the ingress network send replies back through all that know of these. Each node must also have its own
     /// entry, since the others' replies carry its MAC address.
     private boolean needsGateway(Session session, long gateway) {
+        PartialNetwork part = partial.get(ingress);
         return session.nodeNumber == gateway
-                || hosts.getOrDefault(ingress, Map.of()).containsKey(session.nodeNumber);
+                || hasSmall(ingress, session.nodeNumber)
+                || (part != null && part.isPair(session.nodeNumber, gateway));
     }
 
     // ---- sending ----
@@ -458,15 +684,21 @@ final class NetworkFeed {
         touched.add(session);
     }
 
-    private void tellNetwork(Session session, String network, View view) {
+    private void tellSettings(Session session, String network, View view) {
         Cluster cluster = view.cluster();
+        int port = cluster == null ? 0 : cluster.dataPathPort();
         view.network(network)
                 .filter(each -> session.encrypts || !each.spec().encrypted())
-                .ifPresent(each ->
-                        session.pendingUpdate.network(
-                                network,
-                                topology.delivery(
-                                        each, cluster == null ? 0 : cluster.dataPathPort())));
+                .map(each -> topology.delivery(each, port, partial.containsKey(network)))
+                .ifPresent(delivery -> session.pendingUpdate.network(network, delivery));
+    }
+
+    private void tellNetwork(Session session, String network, View view) {
+        tellSettings(session, network, view);
+        PartialNetwork part = partial.get(network);
+        if (part != null) {
+            part.tellAll(session.nodeNumber);
+        }
         endpoints
                 .getOrDefault(network, Map.of())
                 .values()

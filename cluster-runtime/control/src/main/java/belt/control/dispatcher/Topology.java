@@ -75,9 +75,9 @@ final class Topology {
         return new Shape(several ? Math.min(smallest, ETHERNET) : smallest, several);
     }
 
-    NetworkDelivery delivery(Network network, int port) {
+    NetworkDelivery delivery(Network network, int port, boolean partial) {
         Shape shape = shape();
-        return new NetworkDelivery(network, port, shape.mtu(), shape.severalSites());
+        return new NetworkDelivery(network, port, shape.mtu(), shape.severalSites(), partial);
     }
 
     /// How other sites reach a node; null while there are none.

@@ -4,118 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.Message;
 import belt.api.Message.NetworkDelivery;
-import belt.api.Message.NetworkUpdate;
 import belt.api.Message.NetworksApplied;
 import belt.control.Specs;
-import belt.control.SteppedCluster;
-import belt.core.RandomId;
-import belt.core.codec.RecordCodec;
-import belt.model.AttachedContainer;
-import belt.model.Cluster;
-import belt.model.EndpointMode;
-import belt.model.EndpointSpec;
 import belt.model.Location;
-import belt.model.Meta;
-import belt.model.Network;
-import belt.model.NetworkAttachment;
-import belt.model.NetworkAttachmentConfig;
 import belt.model.NetworkSpec;
 import belt.model.Node;
-import belt.model.NodeDescription;
 import belt.model.NodeId;
-import belt.model.PortConfig;
-import belt.model.Protocol;
-import belt.model.PublishMode;
-import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.Task;
-import belt.model.TaskSpec;
 import belt.model.TaskState;
 import belt.overlay.table.NetworkTable;
 import belt.store.Action;
-import belt.store.Change;
-import belt.store.Watch;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class NetworkFeedTest {
-    private final SteppedCluster cluster = new SteppedCluster();
-    private final NetworkFeed feed = new NetworkFeed(cluster.store);
-    private final DrainGate gate = new DrainGate(feed, DispatcherSettings.DEFAULT.linger());
-    private final Map<NodeId, Told> told = new LinkedHashMap<>();
-    private Watch watch;
-
-    /// A node that applies the updates that it receives.
-    private static final class Told implements NodeLink {
-        final NodeId id;
-        final NetworkTable table = new NetworkTable();
-        int things;
-
-        Told(NodeId id) {
-            this.id = id;
-        }
-
-        @Override
-        public NodeId nodeId() {
-            return id;
-        }
-
-        @Override
-        public String remoteAddress() {
-            return "";
-        }
-
-        @Override
-        public void send(Message message) {
-            var update = (NetworkUpdate) message;
-            table.apply(update);
-            things += update.endpoints().size() + update.services().size() + update.ports().size();
-        }
-
-        @Override
-        public void close() {}
-    }
-
-    @BeforeEach
-    void aClusterWithIngress() {
-        cluster.propose(
-                new Action.PutCluster(RecordCodec.of(Cluster.class).decode(new byte[0]), 0));
-        network("ingress", 0, true);
-        network("front", 1, false);
-        network("back", 2, false);
-        watch = cluster.store.watch(_ -> {});
-        for (int i = 0; i < 4; i++) {
-            connect(cluster.join(withNetworks(Specs.node("n" + i))));
-        }
-        cluster.lead();
-        feed.open();
-        turn();
-    }
-
-    private static Node withNetworks(Node node) {
-        NodeDescription said = node.description();
-        return node.withDescription(
-                new NodeDescription(
-                        said.hostname(),
-                        said.platform(),
-                        said.resources(),
-                        said.engine(),
-                        said.tls(),
-                        said.beltVersion(),
-                        List.of(NodeDescription.FILES, NodeDescription.NETWORKS)));
-    }
-
+class NetworkFeedTest extends FedNodes {
     private Node joinAt(String name, Location location, int mtu) {
         Node node = withNetworks(Specs.node(name));
         Node joined =
@@ -203,96 +115,6 @@ class NetworkFeedTest {
                 .as("without tasks it needs no other node")
                 .extracting(Message.Gateway::peer)
                 .containsExactly(new Message.SitePeer(cloud, "key of far"));
-    }
-
-    private void network(String name, int number, boolean ingress) {
-        network(name, number, ingress, Map.of());
-    }
-
-    private void network(String name, int number, boolean ingress, Map<String, String> options) {
-        var spec =
-                new NetworkSpec(
-                        name, Map.of(), "overlay", options, false, true, ingress, false, "default",
-                        Map.of(), List.of(), "");
-        String range = "10.0." + number + ".0/24";
-        var subnet = new Network.Subnet(range, "10.0." + number + ".1", range, List.of(), "");
-        cluster.propose(
-                new Action.PutNetwork(
-                        new Network("n-" + name, Meta.NEW, spec, 4096 + number, List.of(subnet)),
-                        0));
-    }
-
-    private Session connect(Node node) {
-        var link = new Told(node.id());
-        told.put(node.id(), link);
-        var session = new Session(link);
-        feed.greet(session, node);
-        return session;
-    }
-
-    private NetworkTable table(Node node) {
-        return java.util.Objects.requireNonNull(told.get(node.id())).table;
-    }
-
-    private void turn() {
-        List<Change> changes = watch.poll();
-        feed.observe(java.util.Objects.requireNonNull(changes));
-        feed.publish();
-    }
-
-    private static ServiceSpec service(String name, int replicas, int port, String... networks) {
-        ServiceSpec spec =
-                Specs.withTask(
-                        Specs.replicated(name, replicas),
-                        task ->
-                                new TaskSpec(
-                                        task.runtime(),
-                                        task.container(),
-                                        task.limits(),
-                                        task.reservations(),
-                                        task.restart(),
-                                        task.placement(),
-                                        task.logDriver(),
-                                        java.util.Arrays.stream(networks)
-                                                .map(each ->
-                                                        new NetworkAttachmentConfig(
-                                                                "n-" + each,
-                                                                List.of(name + "-alias"),
-                                                                Map.of()))
-                                                .toList(),
-                                        task.forceUpdate()));
-        List<PortConfig> ports =
-                port == 0
-                        ? List.of()
-                        : List.of(new PortConfig("", Protocol.TCP, 80, port, PublishMode.INGRESS));
-        return Specs.withEndpoint(spec, new EndpointSpec(EndpointMode.VIP, ports));
-    }
-
-    private ServiceId create(ServiceSpec spec) {
-        Service service =
-                Specs.service(spec)
-                        .withPorts(spec.endpoint() == null ? List.of() : spec.endpoint().ports());
-        cluster.propose(new Action.PutService(service, 0));
-        return service.id();
-    }
-
-    /// The update that a node would receive if it connected now.
-    private NetworkUpdate anew(NodeId id) {
-        var fresh = new NetworkFeed(cluster.store);
-        fresh.open();
-        var link = new Told(id);
-        fresh.greet(new Session(link), cluster.node(id));
-        fresh.publish();
-        return link.table.all();
-    }
-
-    private static List<Set<?>> sets(NetworkUpdate update) {
-        return List.of(
-                new HashSet<>(update.networks()),
-                new HashSet<>(update.endpoints()),
-                new HashSet<>(update.services()),
-                new HashSet<>(update.ports()),
-                new HashSet<>(update.gateways()));
     }
 
     /// Other nodes' replies carry its MAC address, which is derived from its number.
@@ -391,16 +213,6 @@ class NetworkFeedTest {
         turn();
 
         assertThat(told.values()).allSatisfy(node -> assertThat(node.things).isLessThan(4));
-    }
-
-    /// Attaches a standalone container to the network `back`.
-    private String attach(NodeId node, String name) {
-        String id = RandomId.next();
-        var wanted = new NetworkAttachment("n-back", List.of());
-        cluster.propose(
-                new Action.AttachContainer(
-                        new AttachedContainer(id, node, name, List.of(), wanted)));
-        return id;
     }
 
     @ParameterizedTest

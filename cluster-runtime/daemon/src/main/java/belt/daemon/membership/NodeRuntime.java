@@ -1,6 +1,7 @@
 package belt.daemon.membership;
 
 import belt.agent.image.NodeImages;
+import belt.agent.network.LeaderDirectory;
 import belt.agent.task.Executor;
 import belt.agent.usage.TaskMeter;
 import belt.api.Message;
@@ -35,6 +36,11 @@ public interface NodeRuntime {
     ///
     /// @return completes when all of it is applied
     CompletableFuture<Void> networks(Message.NetworkUpdate update);
+
+    /// The networks' questions to the leader; empty on a node that has none.
+    default Optional<LeaderDirectory> directory() {
+        return Optional.empty();
+    }
 
     /// Removes the cluster's networks from the node, which leaves the cluster.
     void leaveNetworks() throws InterruptedException;

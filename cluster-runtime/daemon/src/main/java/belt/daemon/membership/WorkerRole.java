@@ -97,6 +97,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                                 clock,
                                 new SplittableRandom(),
                                 config.timers().reconnects()));
+        runtime.directory().ifPresent(each -> each.use(this::send));
         TaskMeter meter = runtime.meter();
         this.usage = new UsageReporter(agent::running, meter, this::send, clock);
         this.totals = new UsageTotals(agent::running, meter);
@@ -338,6 +339,8 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
             case Message.RaftJoined answer -> raftJoined(answer);
             case Message.MeasureUsage request -> usage.measure(request);
             case Message.AttachReply reply -> attachments.received(reply);
+            case Message.FoundName reply ->
+                    runtime.directory().ifPresent(each -> each.received(reply));
             case ImageMessage.Reply reply -> images().ifPresent(each -> each.received(reply));
             case Message.KeepImage(var image) -> images().ifPresent(each -> each.keep(image));
             case Message.RaftLeft answer -> {

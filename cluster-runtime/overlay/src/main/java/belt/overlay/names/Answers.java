@@ -1,6 +1,7 @@
 package belt.overlay.names;
 
 import belt.net.Cidr;
+import belt.overlay.lookup.Directory;
 import belt.overlay.names.NameIndex.Asker;
 import belt.overlay.names.NameIndex.Found;
 import belt.overlay.names.NameIndex.Scope;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import org.xbill.DNS.AAAARecord;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
@@ -26,15 +28,20 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
 
-/// Resolves names of the cluster, without I/O.
+/// Resolves names of the cluster.
 final class Answers {
     /// Short, so that clients follow a change within a second.
     private static final long TTL_SECONDS = 1;
 
+    /// What a task may be called: a host name without a dot, or its own name, which ends with its id.
+    private static final Pattern OF_A_TASK = Pattern.compile("[^.]+|.+\\.[A-Za-z0-9]{25}");
+
     private final NameIndex index;
+    private final Directory directory;
     private final RandomGenerator random;
 
-    Answers(NameIndex index, RandomGenerator random) {
+    Answers(NameIndex index, Directory directory, RandomGenerator random) {
+        this.directory = directory;
         this.index = index;
         this.random = random;
     }
@@ -68,7 +75,7 @@ final class Answers {
     private Found find(String name, Asker asker) {
         boolean known = false;
         for (Scope network : asker.networks()) {
-            Found found = index.find(network.id(), name);
+            Found found = find(network, name);
             if (!found.addresses().isEmpty()) {
                 return found;
             }
@@ -78,7 +85,7 @@ final class Answers {
             String suffix = "." + network.name();
             int end = name.length() - suffix.length();
             if (end > 0 && name.regionMatches(true, end, suffix, 0, suffix.length())) {
-                Found found = index.find(network.id(), name.substring(0, end));
+                Found found = find(network, name.substring(0, end));
                 if (!found.addresses().isEmpty()) {
                     return found;
                 }
@@ -86,6 +93,17 @@ final class Answers {
             }
         }
         return known ? new Found(true, List.of()) : Found.NOTHING;
+    }
+
+    private Found find(Scope network, String name) {
+        Found found = index.find(network.id(), name);
+        if (!found.addresses().isEmpty()
+                || !network.partial()
+                || !OF_A_TASK.matcher(name).matches()) {
+            return found;
+        }
+        List<String> elsewhere = directory.resolve(network.id(), name);
+        return elsewhere.isEmpty() ? found : new Found(true, elsewhere);
     }
 
     private static Optional<Record> record(Record question, String text) {

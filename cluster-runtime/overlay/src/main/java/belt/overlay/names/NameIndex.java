@@ -154,9 +154,12 @@ public final class NameIndex {
             return new Asker(
                     key == null ? "" : key.id(),
                     seen.stream()
-                            .map(NetworkDelivery::network)
-                            .filter(each -> !each.spec().ingress())
-                            .map(each -> new Scope(each.id(), each.spec().name()))
+                            .filter(each -> !each.network().spec().ingress())
+                            .map(each ->
+                                    new Scope(
+                                            each.network().id(),
+                                            each.network().spec().name(),
+                                            each.partial()))
                             .toList(),
                     seen.stream().anyMatch(each -> !each.network().spec().internal()));
         } finally {
@@ -170,7 +173,20 @@ public final class NameIndex {
     public record Asker(String id, List<Scope> networks, boolean hasWayOut) {}
 
     /// A network by id and name.
-    public record Scope(String id, String name) {}
+    ///
+    /// @param partial whether it has tasks that are not in this index
+    public record Scope(String id, String name, boolean partial) {}
+
+    /// Whether an endpoint or a service has an address on a network.
+    public boolean has(String network, String address) {
+        var key = new Key(network, address);
+        lock.readLock().lock();
+        try {
+            return addresses.containsKey(key) || virtual.containsKey(key);
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
 
     /// The result of a look-up on one network.
     ///

@@ -4,6 +4,7 @@ import belt.core.Deadline;
 import belt.linux.NetNamespace;
 import belt.model.Network;
 import belt.net.Cidr;
+import belt.overlay.lookup.Directory;
 import belt.overlay.names.NameIndex.Asker;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -51,18 +52,20 @@ public final class NameServer implements AutoCloseable {
     private final int port;
     private final ConcurrentHashMap<String, List<Closeable>> sockets = new ConcurrentHashMap<>();
 
-    public NameServer(NameIndex index, Upstreams upstreams, RandomGenerator random) {
-        this(index, upstreams, random, PORT, new Forwarder(PORT, TIMEOUT));
+    public NameServer(
+            NameIndex index, Directory directory, Upstreams upstreams, RandomGenerator random) {
+        this(index, directory, upstreams, random, PORT, new Forwarder(PORT, TIMEOUT));
     }
 
     NameServer(
             NameIndex index,
+            Directory directory,
             Upstreams upstreams,
             RandomGenerator random,
             int port,
             Forwarder forwarder) {
         this.index = index;
-        this.answers = new Answers(index, random);
+        this.answers = new Answers(index, directory, random);
         this.upstreams = upstreams;
         this.port = port;
         this.forwarder = forwarder;

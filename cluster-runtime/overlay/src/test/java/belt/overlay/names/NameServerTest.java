@@ -12,6 +12,7 @@ import belt.model.Meta;
 import belt.model.Network;
 import belt.model.NetworkSpec;
 import belt.model.ServiceId;
+import belt.overlay.lookup.Directory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,18 @@ class NameServerTest {
     private static final String OTHER = "n-other";
 
     private final NameIndex index = new NameIndex();
+    private final List<String> askedOfLeader = new CopyOnWriteArrayList<>();
+    private final Directory leader =
+            new Directory() {
+                @Override
+                public void want(String network, List<String> addresses) {}
+
+                @Override
+                public List<String> resolve(String network, String name) {
+                    askedOfLeader.add(name);
+                    return network.equals(FRONT) ? List.of("10.0.1.77") : List.of();
+                }
+            };
     private final InetAddress loopback = InetAddress.getLoopbackAddress();
     private final List<Closeable> open = new ArrayList<>();
     private List<InetAddress> upstreams = List.of();
@@ -54,6 +68,7 @@ class NameServerTest {
         var server =
                 new NameServer(
                         index,
+                        leader,
                         _ -> upstreams,
                         new Random(1),
                         0,
@@ -188,6 +203,22 @@ class NameServerTest {
     }
 
     @Test
+    void onAPartialNetworkTheLeaderIsAskedForOtherTasks() throws IOException {
+        String task = "web.77." + "t".repeat(25);
+        assertThat(addresses(task)).isEmpty();
+        assertThat(askedOfLeader).isEmpty();
+        Network front = network(FRONT, "shop_front", false).network();
+        var partial = new NetworkDelivery(front, 4789, 0, false, true);
+        index.apply(update(false, List.of(partial), List.of(), List.of()));
+
+        assertThat(addresses(task)).containsExactly("10.0.1.77");
+        assertThat(addresses("web-77.shop_front")).containsExactly("10.0.1.77");
+        assertThat(addresses("web")).containsExactly("10.0.1.2");
+        assertThat(addresses("example.org")).isEmpty();
+        assertThat(askedOfLeader).containsExactly(task, "web-77");
+    }
+
+    @Test
     void addressesHaveNames() throws IOException {
         assertThat(ask("2.1.0.10.in-addr.arpa", Type.PTR, false).getSection(Section.ANSWER))
                 .singleElement()
@@ -274,6 +305,7 @@ class NameServerTest {
         var server =
                 new NameServer(
                         index,
+                        leader,
                         _ -> upstreams,
                         new Random(1),
                         port,

@@ -1,0 +1,241 @@
+package belt.control.dispatcher;
+
+import belt.api.Message.Endpoint;
+import belt.api.Message.EndpointKey;
+import belt.model.ServiceId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Who is told of the endpoints of large services on one network.
+///
+/// Two nodes are a *pair* once one has the other in its {@link Shares}, or has asked for one of its addresses. They are
+/// told of each other's endpoints for as long as both are on the network, so connections last and replies find their
+/// way. An endpoint outside a node's share is told as one that does not serve. A node that *knows all* is a pair with
+/// every node, and uses all endpoints. Used only by the dispatcher's thread.
+final class PartialNetwork {
+    /// What a node is to be sent.
+    interface Sender {
+        /// @param endpoint null if the node is to forget it
+        void endpoint(long node, EndpointKey key, @Nullable Endpoint endpoint);
+
+        /// {@link #isPair} has changed, or may have.
+        void pair(long node, long other);
+    }
+
+    private final Sender sender;
+    private final Map<String, Endpoint> endpoints = new HashMap<>();
+    private final Map<ServiceId, ServiceHosts> services = new HashMap<>();
+    private final EndpointIndex byAddress =
+            new EndpointIndex(endpoints.values(), Endpoint::addresses);
+    private final EndpointIndex byName = new EndpointIndex(endpoints.values(), Endpoint::names);
+
+    // by the nodes' numbers
+    private final Set<Long> nodes = new TreeSet<>();
+    private final Set<Long> knowingAll = new HashSet<>();
+    private final Map<Long, Set<Long>> pairs = new HashMap<>();
+
+    PartialNetwork(Sender sender) {
+        this.sender = sender;
+    }
+
+    boolean isEmpty() {
+        return endpoints.isEmpty();
+    }
+
+    int size(ServiceId service) {
+        ServiceHosts known = services.get(service);
+        return known == null ? 0 : known.size();
+    }
+
+    /// The services that accept new connections.
+    List<ServiceId> served() {
+        return services.entrySet().stream()
+                .filter(each -> each.getValue().serves())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    @Nullable Endpoint find(String id) {
+        return endpoints.get(id);
+    }
+
+    // ---- endpoints ----
+
+    /// @param before what {@link #find} has, on the same node
+    void put(@Nullable Endpoint before, Endpoint endpoint) {
+        endpoints.put(endpoint.key().id(), endpoint);
+        if (before != null) {
+            byAddress.remove(before);
+            byName.remove(before);
+        }
+        byAddress.add(endpoint);
+        byName.add(endpoint);
+        ServiceHosts service =
+                services.computeIfAbsent(
+                        Objects.requireNonNull(endpoint.service()), _ -> new ServiceHosts());
+        service.put(endpoint);
+        for (long node : told(endpoint.node())) {
+            if (uses(node, endpoint.node(), service)) {
+                sender.endpoint(node, endpoint.key(), endpoint);
+            } else if (before == null || !before.resting().equals(endpoint.resting())) {
+                sender.endpoint(node, endpoint.key(), endpoint.resting());
+            }
+        }
+    }
+
+    void remove(Endpoint endpoint) {
+        endpoints.remove(endpoint.key().id());
+        byAddress.remove(endpoint);
+        byName.remove(endpoint);
+        services.computeIfPresent(
+                Objects.requireNonNull(endpoint.service()),
+                (_, service) -> {
+                    service.remove(endpoint);
+                    return service.size() == 0 ? null : service;
+                });
+        told(endpoint.node()).forEach(node -> sender.endpoint(node, endpoint.key(), null));
+    }
+
+    private boolean uses(long node, long host, ServiceHosts service) {
+        return node == host || knowingAll.contains(node) || service.isUsed(host, node);
+    }
+
+    // ---- nodes ----
+
+    /// The nodes that are told of a host's endpoints, and of whose endpoints it is told; itself too.
+    Collection<Long> told(long host) {
+        if (knowingAll.contains(host)) {
+            return nodes;
+        }
+        Set<Long> paired = pairs.getOrDefault(host, Set.of());
+        var told = new ArrayList<Long>(paired.size() + knowingAll.size() + 1);
+        told.add(host);
+        told.addAll(paired);
+        for (Long node : knowingAll) {
+            if (!paired.contains(node)) {
+                told.add(node);
+            }
+        }
+        return told;
+    }
+
+    boolean isPair(long node, long other) {
+        return node == other
+                || knowingAll.contains(node)
+                || knowingAll.contains(other)
+                || pairs.getOrDefault(node, Set.of()).contains(other);
+    }
+
+    /// Adds a node to the network, or changes how much it knows.
+    void place(long node, boolean knowsAll) {
+        if (nodes.add(node)) {
+            services.values().forEach(ServiceHosts::joined);
+        }
+        if (knowsAll ? knowingAll.add(node) : knowingAll.remove(node)) {
+            for (long other : nodes) {
+                tell(node, other);
+                tell(other, node);
+            }
+        }
+    }
+
+    /// Removes a node from the network; the others forget what endpoints it still has.
+    void leave(long node) {
+        if (!nodes.contains(node)) {
+            return;
+        }
+        var others = new ArrayList<>(told(node));
+        others.remove(Long.valueOf(node));
+        nodes.remove(node);
+        knowingAll.remove(node);
+        pairs.remove(node);
+        services.values().forEach(service -> service.left(node, others));
+        for (long other : others) {
+            pairs.getOrDefault(other, new HashSet<>()).remove(node);
+            tell(other, node);
+        }
+    }
+
+    /// Sends a node all that it is to know.
+    void tellAll(long node) {
+        told(node).forEach(host -> tell(node, host));
+    }
+
+    private void tell(long node, long host) {
+        sender.pair(node, host);
+        services.values().forEach(service -> tell(node, host, service));
+    }
+
+    private void tell(long node, long host, ServiceHosts service) {
+        boolean paired = isPair(node, host);
+        boolean used = uses(node, host, service);
+        for (Endpoint each : service.on(host)) {
+            sender.endpoint(node, each.key(), !paired ? null : used ? each : each.resting());
+        }
+    }
+
+    /// @return whether the two were told of each other only now
+    private boolean pair(long node, long other) {
+        if (node == other) {
+            return false;
+        }
+        boolean known = isPair(node, other);
+        pairs.computeIfAbsent(node, _ -> new HashSet<>()).add(other);
+        pairs.computeIfAbsent(other, _ -> new HashSet<>()).add(node);
+        if (!known) {
+            tell(node, other);
+            tell(other, node);
+        }
+        return !known;
+    }
+
+    /// Brings the shares up to date.
+    ///
+    /// @param atOnce also those of services that are only starting
+    /// @param wanted the number of tasks that a service is to have
+    /// @param share how many of them a node uses
+    void share(long nowNanos, boolean atOnce, ToIntFunction<ServiceId> wanted, int share) {
+        services.forEach((id, service) -> {
+            if (atOnce ? service.serves() : service.isDue(nowNanos)) {
+                service.share(
+                        nodes,
+                        wanted.applyAsInt(id),
+                        share,
+                        (node, host) -> {
+                            if (node != host && nodes.contains(host) && !pair(node, host)) {
+                                tell(node, host, service);
+                            }
+                        });
+            }
+        });
+    }
+
+    // ---- questions of nodes ----
+
+    /// Tells a node of the host of an address, if there is one.
+    void introduce(long node, String address) {
+        if (nodes.contains(node)) {
+            byAddress.find(address).forEach(each -> pair(node, each.node()));
+        }
+    }
+
+    /// The addresses of the serving endpoints that have a name; none for a node that is not on the network.
+    List<String> resolve(long node, String name, int limit) {
+        return !nodes.contains(node)
+                ? List.of()
+                : byName.find(name).stream()
+                        .filter(Endpoint::serving)
+                        .flatMap(each -> each.addresses().stream())
+                        .limit(limit)
+                        .toList();
+    }
+}
