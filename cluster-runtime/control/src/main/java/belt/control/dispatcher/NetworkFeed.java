@@ -287,7 +287,7 @@ final class NetworkFeed {
     }
 
     private PartialNetwork makePartial(String network, View view) {
-        var part = new PartialNetwork(new Sender(network));
+        var part = new PartialNetwork(new Sender(network), network.equals(ingress));
         partial.put(network, part);
         nodesOn(network).forEach(node -> place(network, node));
         tell(network, session -> tellSettings(session, network, view));

@@ -32,6 +32,7 @@ final class PartialNetwork {
     }
 
     private final Sender sender;
+    private final boolean ingress;
     private final Map<String, Endpoint> endpoints = new HashMap<>();
     private final Map<ServiceId, ServiceHosts> services = new HashMap<>();
     private final EndpointIndex byAddress =
@@ -43,7 +44,9 @@ final class PartialNetwork {
     private final Set<Long> knowingAll = new HashSet<>();
     private final Map<Long, Set<Long>> pairs = new HashMap<>();
 
-    PartialNetwork(Sender sender) {
+    /// @param ingress whether it is the ingress network, whose tasks do not call each other
+    PartialNetwork(Sender sender, boolean ingress) {
+        this.ingress = ingress;
         this.sender = sender;
     }
 
@@ -83,6 +86,10 @@ final class PartialNetwork {
                 services.computeIfAbsent(
                         Objects.requireNonNull(endpoint.service()), _ -> new ServiceHosts());
         service.put(endpoint);
+        if (ingress && before == null && !endpoint.serving()) { // only its own node needs it yet
+            sender.endpoint(endpoint.node(), endpoint.key(), endpoint);
+            return;
+        }
         for (long node : told(endpoint.node())) {
             if (uses(node, endpoint.node(), service)) {
                 sender.endpoint(node, endpoint.key(), endpoint);
@@ -201,14 +208,16 @@ final class PartialNetwork {
     /// Brings the shares up to date.
     ///
     /// @param atOnce also those of services that are only starting
-    /// @param wanted the number of tasks that a service is to have
+    /// @param wanted the number of tasks that a service is to have; one that is to have none keeps its shares
     /// @param share how many of them a node uses
     void share(long nowNanos, boolean atOnce, ToIntFunction<ServiceId> wanted, int share) {
         services.forEach((id, service) -> {
-            if (atOnce ? service.serves() : service.isDue(nowNanos)) {
+            int tasks = wanted.applyAsInt(id);
+            if (atOnce ? service.serves() : tasks > 0 && service.isDue(nowNanos)) {
                 service.share(
+                        nowNanos,
                         nodes,
-                        wanted.applyAsInt(id),
+                        tasks,
                         share,
                         (node, host) -> {
                             if (node != host && nodes.contains(host) && !pair(node, host)) {

@@ -17,6 +17,10 @@ final class ServiceHosts {
     /// How long the first shares wait for half of the hosts. Those that start first would get all nodes' connections.
     private static final Duration FIRST_SHARES = Duration.ofSeconds(1);
 
+    /// The least time between two changes of a share that still serves. Each costs the endpoints of its new hosts, and
+    /// many hosts come and go within seconds.
+    private static final Duration REBALANCE = Duration.ofSeconds(5);
+
     private static final long[] NO_HOSTS = {};
 
     interface ShareChange {
@@ -40,6 +44,8 @@ final class ServiceHosts {
     private int size;
     private int servingHosts;
     private boolean changed;
+    private boolean balanced;
+    private OptionalLong balancedAtNanos = OptionalLong.empty();
     private OptionalLong servingSinceNanos = OptionalLong.empty();
 
     int size() {
@@ -113,22 +119,27 @@ final class ServiceHosts {
 
     /// Whether the shares are to be made anew.
     boolean isDue(long nowNanos) {
-        if (!changed || !serves()) {
+        if (!serves() || (!changed && (balanced || !mayRebalance(nowNanos)))) {
             return false;
         }
         long since = servingSinceNanos.orElse(nowNanos);
         servingSinceNanos = OptionalLong.of(since);
-        return !shares.isEmpty()
+        return balancedAtNanos.isPresent()
                 || 2 * servingHosts >= hosts.size()
                 || nowNanos - since >= FIRST_SHARES.toNanos();
     }
 
-    /// Makes the shares anew.
+    private boolean mayRebalance(long nowNanos) {
+        return balancedAtNanos.isEmpty()
+                || nowNanos - balancedAtNanos.getAsLong() >= REBALANCE.toNanos();
+    }
+
+    /// Makes the shares anew; soon after the last time only those that have no serving task.
     ///
     /// @param nodes on the network, sorted
     /// @param wanted the number of tasks that the service is to have
     /// @param share how many of them a node uses
-    void share(Collection<Long> nodes, int wanted, int share, ShareChange change) {
+    void share(long nowNanos, Collection<Long> nodes, int wanted, int share, ShareChange change) {
         long[] ring =
                 hosts.entrySet().stream()
                         .filter(each -> each.getValue().isInRing())
@@ -138,6 +149,15 @@ final class ServiceHosts {
         Map<Long, long[]> former = shares;
         shares = Shares.of(nodes, ring, width, this::serves);
         changed = false;
+        balanced = mayRebalance(nowNanos);
+        if (balanced) {
+            balancedAtNanos = OptionalLong.of(nowNanos);
+        } else {
+            shares.replaceAll((node, now) -> {
+                long[] before = former.getOrDefault(node, NO_HOSTS);
+                return Arrays.stream(before).anyMatch(this::serves) ? before : now;
+            });
+        }
         shares.forEach((node, now) -> {
             long[] before = former.getOrDefault(node, NO_HOSTS);
             if (!Arrays.equals(before, now)) {
