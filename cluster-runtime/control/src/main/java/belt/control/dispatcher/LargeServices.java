@@ -88,7 +88,7 @@ final class LargeServices {
             Service service = view.service(id).orElse(null);
             if (service == null
                     ? count == 0
-                    : !exceeds(2 * Math.max(count, wanted(service, view)), view)) {
+                    : !exceeds(2L * Math.max(count, wanted(service, view)), view)) {
                 shrunk.add(id);
             }
         }
