@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// released address stays unused for as long as possible. Each call costs O(log n). Not thread-safe.
 public final class AddressPool {
     private final Cidr subnet;
+    private final BigInteger highest;
     private final BigInteger from;
     private final BigInteger to;
     private final Set<BigInteger> reserved;
@@ -28,6 +29,7 @@ public final class AddressPool {
     public AddressPool(
             Cidr subnet, Cidr given, Collection<BigInteger> reserved, @Nullable BigInteger last) {
         this.subnet = subnet;
+        this.highest = subnet.last();
         this.from = given.first().max(subnet.first());
         this.to = given.last().min(subnet.last());
         var all = new HashSet<>(reserved);
@@ -78,7 +80,7 @@ public final class AddressPool {
     /// Whether an address of the subnet is free; it may lie outside the part that {@link #next} chooses from.
     public boolean isFree(BigInteger address) {
         return address.compareTo(subnet.first()) >= 0
-                && address.compareTo(subnet.last()) <= 0
+                && address.compareTo(highest) <= 0
                 && !inRun(address);
     }
 

@@ -119,21 +119,26 @@ public record Cidr(BigInteger first, int prefix, int bits) implements Comparable
         }
 
         private static Optional<byte[]> ipv4(String text) {
-            String[] parts = text.split("\\.", -1);
-            if (parts.length != 4) {
-                return Optional.empty();
-            }
             byte[] bytes = new byte[4];
+            int at = 0;
             for (int i = 0; i < 4; i++) {
-                boolean digits = parts[i].length() <= 3 && !parts[i].isEmpty();
-                digits &= parts[i].chars().allMatch(c -> c >= '0' && c <= '9');
-                int octet = digits ? Integer.parseInt(parts[i]) : 256;
-                if (octet > 255) {
+                int start = at;
+                int octet = 0;
+                for (; at < text.length() && at - start < 3 && isDigit(text.charAt(at)); at++) {
+                    octet = octet * 10 + text.charAt(at) - '0';
+                }
+                boolean ends = i == 3 ? at == text.length() : text.startsWith(".", at);
+                if (at == start || octet > 255 || !ends) {
                     return Optional.empty();
                 }
                 bytes[i] = (byte) octet;
+                at++;
             }
             return Optional.of(bytes);
+        }
+
+        private static boolean isDigit(char letter) {
+            return letter >= '0' && letter <= '9';
         }
 
         private static Optional<byte[]> ipv6(String text) {

@@ -136,15 +136,34 @@ record Form(
 
     /// Looked up on use, not on creation: a record may contain others of its type.
     private static Form record(Class<?> type) {
+        var codec = new Nested(type);
         return new Form(
                 2,
                 (o, v) -> {
                     int start = o.beginNested();
-                    RecordCodec.any(type).write(o, v);
+                    codec.get().write(o, v);
                     o.endNested(start);
                 },
-                i -> RecordCodec.any(type).read(i.readNested()),
-                () -> RecordCodec.any(type).empty());
+                i -> codec.get().read(i.readNested()),
+                () -> codec.get().empty());
+    }
+
+    private static final class Nested {
+        private final Class<?> type;
+        private volatile @Nullable RecordCodec<?> codec;
+
+        Nested(Class<?> type) {
+            this.type = type;
+        }
+
+        RecordCodec<?> get() {
+            RecordCodec<?> known = codec;
+            if (known == null) {
+                known = RecordCodec.any(type);
+                codec = known;
+            }
+            return known;
+        }
     }
 
     private static Form choice(Class<?> type) {
