@@ -96,6 +96,14 @@ final class Bounds {
         bound("leader CPU per task, against a tenth of the tasks", cpu(whole) / cpu(tenth), RATIO);
     }
 
+    void networks(List<Deployment> without, List<Deployment> with) {
+        ToDoubleFunction<Deployment> time = each -> each.start().seconds();
+        aim(
+                "all RUNNING, against that without networks",
+                median(with, time) / median(without, time),
+                2);
+    }
+
     private static double cpu(List<Deployment> rounds) {
         return median(rounds, each -> each.start().perTask().leaderCpu());
     }

@@ -23,8 +23,9 @@ final class Deployments {
     }
 
     /// Creates a service with that many tasks, and removes it once all of them run.
-    Deployment deploy(int tasks) throws IOException, InterruptedException, SimulationFailed {
-        var service = new SimulatedService("sim" + ++made, tasks, 1, options.networks());
+    Deployment deploy(int tasks, boolean networks)
+            throws IOException, InterruptedException, SimulationFailed {
+        var service = new SimulatedService("sim" + ++made, tasks, 1, networks);
         ManagerApi api = cluster.leader().api();
         Phase start = measure(tasks, () -> start(tasks, tasks, () -> api.create(service)));
         Phase update =

@@ -11,6 +11,7 @@ import java.util.Locale;
 
 /// The benchmark: real managers in processes of their own, nodes in this one.
 public final class Simulator {
+    private static final String COLD = "cold";
     private static final int HELD = 0;
     private static final int MISSED = 1;
     private static final int USAGE = 2;
@@ -25,6 +26,9 @@ public final class Simulator {
     private final Options options;
     private final PrintStream out;
     private final Bounds bounds = new Bounds();
+
+    /// The deployments without networks that went before those with.
+    private final List<Deployment> plain = new ArrayList<>();
 
     private Simulator(Options options, PrintStream out) {
         this.options = options;
@@ -117,7 +121,7 @@ public final class Simulator {
         out.println();
         out.println(Phase.HEADER);
         var deployments = new Deployments(cluster, options);
-        List<Deployment> cold = deploy(deployments, "cold", options.tasks(), 1);
+        List<Deployment> cold = deploy(deployments, COLD, options.tasks(), 1);
         deploy(deployments, "warm-up", options.tasks(), options.warmups());
         List<Deployment> rounds =
                 options.rounds() == 0
@@ -125,6 +129,9 @@ public final class Simulator {
                         : deploy(deployments, "warm", options.tasks(), options.rounds());
         bounds.deployment(
                 new Bounds.Size(options.managers(), options.agents(), options.tasks()), rounds);
+        if (options.networks() && options.rounds() > 0) {
+            bounds.networks(plain.reversed().subList(0, options.rounds()), rounds);
+        }
         if (options.mode() == Options.Mode.SCALING) {
             bounds.scaling(
                     deploy(deployments, "a tenth", options.tasks() / 10, options.rounds()), rounds);
@@ -148,7 +155,11 @@ public final class Simulator {
             throws IOException, InterruptedException, SimulationFailed {
         var all = new ArrayList<Deployment>();
         for (int i = 0; i < times; i++) {
-            all.add(deployments.deploy(tasks));
+            if (options.networks() && !label.equals(COLD)) { // by turns: the machine's speed varies
+                plain.add(deployments.deploy(tasks, false));
+                out.println(plain.getLast().rows(label + ", no network"));
+            }
+            all.add(deployments.deploy(tasks, options.networks()));
             out.println(all.getLast().rows(label));
             out.flush();
         }
