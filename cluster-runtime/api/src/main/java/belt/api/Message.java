@@ -22,7 +22,10 @@ import belt.model.TaskStatus;
 import belt.model.Usage;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The messages between nodes. Each is one frame: its kind is {@link MessageCodec#kind}, its payload the record. The
@@ -360,6 +363,8 @@ public sealed interface Message {
     /// @param removedPorts ports that are no longer published; only the first two components count
     /// @param gateways new nodes, and nodes whose address changed: client connections may arrive through each
     /// @param removedGateways numbers of nodes that no longer exist
+    /// @param servingChanges endpoints that the node has, of which nothing else has changed; only to a node that knows
+    ///     lookups
     record NetworkUpdate(
             boolean full,
             long revision,
@@ -372,7 +377,8 @@ public sealed interface Message {
             List<MeshPort> ports,
             List<MeshPort> removedPorts,
             List<Gateway> gateways,
-            List<Long> removedGateways)
+            List<Long> removedGateways,
+            List<ServingChange> servingChanges)
             implements Message {
         public NetworkUpdate {
             networks = List.copyOf(networks);
@@ -385,6 +391,66 @@ public sealed interface Message {
             removedPorts = List.copyOf(removedPorts);
             gateways = List.copyOf(gateways);
             removedGateways = List.copyOf(removedGateways);
+            servingChanges = List.copyOf(servingChanges);
+        }
+
+        /// With every changed endpoint in full.
+        public NetworkUpdate(
+                boolean full,
+                long revision,
+                List<NetworkDelivery> networks,
+                List<String> removedNetworks,
+                List<Endpoint> endpoints,
+                List<EndpointKey> removedEndpoints,
+                List<NetworkService> services,
+                List<ServiceKey> removedServices,
+                List<MeshPort> ports,
+                List<MeshPort> removedPorts,
+                List<Gateway> gateways,
+                List<Long> removedGateways) {
+            this(
+                    full,
+                    revision,
+                    networks,
+                    removedNetworks,
+                    endpoints,
+                    removedEndpoints,
+                    services,
+                    removedServices,
+                    ports,
+                    removedPorts,
+                    gateways,
+                    removedGateways,
+                    List.of());
+        }
+
+        /// The same update with its {@link #servingChanges} among the {@link #endpoints}.
+        ///
+        /// @param known what the node has before it
+        public NetworkUpdate inFull(Function<EndpointKey, Optional<Endpoint>> known) {
+            if (servingChanges.isEmpty()) {
+                return this;
+            }
+            var all = new ArrayList<>(endpoints);
+            for (ServingChange change : servingChanges) {
+                for (String id : change.ids()) {
+                    known.apply(new EndpointKey(change.network(), id))
+                            .ifPresent(each -> all.add(each.withServing(change.serving())));
+                }
+            }
+            return new NetworkUpdate(
+                    full,
+                    revision,
+                    networks,
+                    removedNetworks,
+                    all,
+                    removedEndpoints,
+                    services,
+                    removedServices,
+                    ports,
+                    removedPorts,
+                    gateways,
+                    removedGateways);
         }
 
         public NetworkUpdate withNetworks(List<NetworkDelivery> other) {
@@ -400,7 +466,8 @@ public sealed interface Message {
                     ports,
                     removedPorts,
                     gateways,
-                    removedGateways);
+                    removedGateways,
+                    servingChanges);
         }
 
         public NetworkUpdate withPorts(List<MeshPort> other) {
@@ -416,7 +483,15 @@ public sealed interface Message {
                     other,
                     removedPorts,
                     gateways,
-                    removedGateways);
+                    removedGateways,
+                    servingChanges);
+        }
+    }
+
+    /// Endpoints that begin or cease to take new connections.
+    record ServingChange(String network, boolean serving, List<String> ids) {
+        public ServingChange {
+            ids = List.copyOf(ids);
         }
     }
 
@@ -483,10 +558,14 @@ public sealed interface Message {
 
         /// The same, but without new connections.
         public Endpoint resting() {
-            return serving
-                    ? new Endpoint(
-                            key, node, host, addresses, service, names, false, tunnelKey, peer)
-                    : this;
+            return withServing(false);
+        }
+
+        public Endpoint withServing(boolean other) {
+            return other == serving
+                    ? this
+                    : new Endpoint(
+                            key, node, host, addresses, service, names, other, tunnelKey, peer);
         }
 
         public Endpoint withTunnelKey(String other) {

@@ -5,6 +5,7 @@ import belt.agent.ingress.IngressForwarder;
 import belt.agent.problem.AgentProblem;
 import belt.agent.timer.Timer;
 import belt.api.Message.Endpoint;
+import belt.api.Message.EndpointKey;
 import belt.api.Message.MeshPort;
 import belt.api.Message.NetworkDelivery;
 import belt.api.Message.NetworkUpdate;
@@ -134,7 +135,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     ///
     /// @return completes when all of it is in force
     public CompletableFuture<Void> apply(NetworkUpdate update) {
-        NetworkUpdate near = withinSite(update);
+        NetworkUpdate near = withinSite(update.inFull(this::findEndpoint));
         CompletableFuture<Void> done = take(near.full() ? withLocalPorts(near) : near);
         if (savePlanned.compareAndSet(false, true)) {
             timer.after(
@@ -144,6 +145,15 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
             planPrune(Duration.ZERO);
         }
         return done;
+    }
+
+    private Optional<Endpoint> findEndpoint(EndpointKey key) {
+        lock.lock();
+        try {
+            return table.endpoint(key);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// Tasks that are not on the ingress network are reached outside of every tunnel, so only within their site.

@@ -61,7 +61,7 @@ public final class Dispatcher implements AutoCloseable {
     private final CertificateFeed certificates;
     private final StandbyOrders standby;
     private final Map<NodeId, Session> sessions = new HashMap<>();
-    private final NewsQueue news = new NewsQueue(System.nanoTime());
+    private final NewsQueue news = new NewsQueue(System.nanoTime(), this::sendNetworks);
     private final ConcurrentLinkedQueue<Event> inbox = new ConcurrentLinkedQueue<>();
     private final Set<NodeLink> welcomed = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean woken = new AtomicBoolean();
@@ -85,7 +85,7 @@ public final class Dispatcher implements AutoCloseable {
         this.liveness = new NodeLiveness(store, proposer, settings);
         this.intake = new StatusIntake(store, proposer, clock);
         this.ingress = new IngressTables(store);
-        this.networks = new NetworkFeed(store);
+        this.networks = new NetworkFeed(store, LargeServices.Limits.DEFAULT, news::add);
         this.drain = new DrainGate(networks, settings.linger());
         this.files = new FileDispatcher(store);
         this.certificates = new CertificateFeed(store);
@@ -176,7 +176,7 @@ public final class Dispatcher implements AutoCloseable {
         }
         liveness.flush();
         intake.flush();
-        networks.publish(); // before the tasks that need them
+        networks.publish();
         drain.published();
         release();
         news.send(System.nanoTime());
@@ -192,6 +192,10 @@ public final class Dispatcher implements AutoCloseable {
             }
         }
         return arrived || !changes.isEmpty();
+    }
+
+    private boolean sendNetworks(Session session) {
+        return networks.send(session);
     }
 
     /// Sends nodes the stop of tasks that receive no new connections from other nodes any more.
@@ -391,6 +395,7 @@ public final class Dispatcher implements AutoCloseable {
         var session = new Session(link);
         session.encrypts = hello.description().knowsEncryption();
         session.pendingUpdate.knowsSites = hello.description().knowsSites();
+        session.pendingUpdate.knowsLookups = hello.description().knowsLookups();
         Session old = sessions.put(id, session);
         if (old != null) {
             disconnected(old);

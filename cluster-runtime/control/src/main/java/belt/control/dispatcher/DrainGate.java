@@ -85,7 +85,7 @@ final class DrainGate {
         return ends;
     }
 
-    /// Called after the nodes were notified that newly held tasks no longer serve.
+    /// Called once the nodes' updates say that newly held tasks no longer serve.
     void published() {
         if (fresh.isEmpty()) {
             return;
@@ -95,7 +95,7 @@ final class DrainGate {
             Held each = held.get(task.id());
             if (each != null) {
                 for (Session sender : feed.sendersTo(task)) {
-                    each.awaited.put(sender, sender.sentRevision);
+                    each.awaited.put(sender, sender.currentRevision());
                 }
                 each.lingers = served.contains(task.serviceId());
             }

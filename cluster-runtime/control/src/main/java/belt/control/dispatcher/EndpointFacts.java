@@ -9,6 +9,7 @@ import belt.api.Message.NetworkService;
 import belt.api.Message.ServiceKey;
 import belt.model.AttachedContainer;
 import belt.model.EndpointSpec;
+import belt.model.Network;
 import belt.model.NetworkAttachment;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.Node;
@@ -30,6 +31,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
 
 /// Computes what nodes receive about tasks, services and nodes on the cluster's networks. Without side effects.
 final class EndpointFacts {
@@ -59,19 +61,23 @@ final class EndpointFacts {
             return List.of();
         }
         List<String> names = names(task, node, view);
-        return task.attachments().stream()
-                .map(each ->
-                        new Endpoint(
-                                new EndpointKey(each.network(), task.id().value()),
-                                node.number(),
-                                node.dataPath(),
-                                plain(each),
-                                task.serviceId(),
-                                names,
-                                serves(task, node),
-                                tunnelKey(each.network(), node, view),
-                                topology.peer(node)))
-                .toList();
+        var found = new ArrayList<Endpoint>(task.attachments().size());
+        for (NetworkAttachment each : task.attachments()) {
+            Network network = view.network(each.network()).orElse(null);
+            boolean ingress = network != null && network.spec().ingress();
+            found.add(
+                    new Endpoint(
+                            new EndpointKey(each.network(), task.id().value()),
+                            node.number(),
+                            node.dataPath(),
+                            plain(each),
+                            task.serviceId(),
+                            ingress ? List.of() : names, // nothing is resolved there
+                            serves(task, node),
+                            tunnelKey(network, node),
+                            topology.peer(node)));
+        }
+        return found;
     }
 
     /// The endpoint of a standalone container.
@@ -89,30 +95,35 @@ final class EndpointFacts {
                             null,
                             names,
                             node.status().state() != NodeState.DOWN,
-                            tunnelKey(container.attachment().network(), node, view),
+                            tunnelKey(
+                                    view.network(container.attachment().network()).orElse(null),
+                                    node),
                             topology.peer(node));
                 });
     }
 
-    private static String tunnelKey(String network, Node node, View view) {
-        return view.network(network).filter(each -> each.spec().encrypted()).isPresent()
-                ? node.description().tunnelKey()
-                : "";
+    private static String tunnelKey(@Nullable Network network, Node node) {
+        return network != null && network.spec().encrypted() ? node.description().tunnelKey() : "";
     }
 
     /// The names that the engine gives a container: its name, the first letters of its id, and its host name.
     private static List<String> names(Task task, Node node, View view) {
-        var names = new LinkedHashSet<String>();
-        Optional<ServiceSpec> spec = view.spec(task.serviceId(), task.specVersion());
-        spec.ifPresent(each -> names.add(task.slotName(each.name()) + "." + task.id()));
+        var names = new ArrayList<String>(3);
+        ServiceSpec spec = view.spec(task.serviceId(), task.specVersion()).orElse(null);
+        if (spec != null) {
+            names.add(task.slotName(spec.name()) + "." + task.id());
+        }
         String id =
                 task.status().container() == null ? "" : task.status().container().containerId();
         if (id.length() > SHORT_ID_LETTERS && !id.contains("-")) {
             names.add(id.substring(0, SHORT_ID_LETTERS));
         }
-        spec.map(each -> hostname(task, node, each))
-                .filter(each -> !each.isEmpty())
-                .ifPresent(names::add);
+        if (spec != null && !spec.task().container().hostname().isEmpty()) {
+            String hostname = hostname(task, node, spec);
+            if (!hostname.isEmpty() && !names.contains(hostname)) {
+                names.add(hostname);
+            }
+        }
         return List.copyOf(names);
     }
 
@@ -134,9 +145,13 @@ final class EndpointFacts {
     }
 
     private static List<String> plain(NetworkAttachment attachment) {
-        return attachment.addresses().stream()
-                .map(each -> each.contains("/") ? each.substring(0, each.indexOf('/')) : each)
-                .toList();
+        var plain = new String[attachment.addresses().size()];
+        for (int i = 0; i < plain.length; i++) {
+            String address = attachment.addresses().get(i);
+            int slash = address.indexOf('/');
+            plain[i] = slash < 0 ? address : address.substring(0, slash);
+        }
+        return List.of(plain);
     }
 
     /// A service's names on each network of its spec.

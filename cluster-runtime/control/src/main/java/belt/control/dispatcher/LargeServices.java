@@ -4,25 +4,31 @@ import belt.model.Node;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceMode;
+import belt.model.SubsetLabel;
 import belt.store.View;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The services with too many tasks to tell every node of each: see {@link PartialNetwork}. A service stays one of them
-/// until it has half the size. Used only by the dispatcher's thread.
+/// until it has half the size. Its {@link SubsetLabel} goes before its size. Used only by the dispatcher's thread.
 final class LargeServices {
     /// @param tasks a service is large with more tasks than this
     /// @param deliveries and if its tasks times the cluster's nodes are more than this
-    /// @param share a node sends connections to at least so many of its tasks
-    record Limits(int tasks, long deliveries, int share) {
+    /// @param subset a node sends connections to at least so many of its tasks
+    record Limits(int tasks, long deliveries, int subset) {
         static final Limits DEFAULT = new Limits(512, 1_000_000, 64);
     }
+
+    /// @param tasks how many a service is to have at a time, at most; none once it is removed
+    /// @param subset how many of them a node uses, at least
+    record Size(int tasks, int subset) {}
 
     private final Limits limits;
     private final Set<ServiceId> large = new HashSet<>();
@@ -51,7 +57,9 @@ final class LargeServices {
                 .filter(EndpointFacts::isOnNetworks)
                 .forEach(task -> tasks.merge(task.serviceId(), 1, Integer::sum));
         tasks.forEach((service, count) -> {
-            if (exceeds(count, view)) {
+            if (view.service(service)
+                    .map(each -> isLarge(each, count, view))
+                    .orElseGet(() -> exceeds(count, view))) {
                 large.add(service);
             }
         });
@@ -71,7 +79,7 @@ final class LargeServices {
     List<ServiceId> addGrown(View view) {
         var grown = new ArrayList<ServiceId>();
         for (Service service : view.services()) {
-            if (exceeds(wanted(service, view), view) && large.add(service.id())) {
+            if (isLarge(service, wanted(service, view), view) && large.add(service.id())) {
                 grown.add(service.id());
             }
         }
@@ -88,7 +96,7 @@ final class LargeServices {
             Service service = view.service(id).orElse(null);
             if (service == null
                     ? count == 0
-                    : !exceeds(2L * Math.max(count, wanted(service, view)), view)) {
+                    : !isLarge(service, 2L * Math.max(count, wanted(service, view)), view)) {
                 shrunk.add(id);
             }
         }
@@ -96,8 +104,23 @@ final class LargeServices {
         return shrunk;
     }
 
-    /// How many tasks a service is to have at a time, at most.
-    static int wanted(Service service, View view) {
+    Size size(ServiceId id, View view) {
+        return view.service(id)
+                .map(service ->
+                        new Size(wanted(service, view), label(service).orElse(limits.subset())))
+                .orElse(new Size(0, limits.subset()));
+    }
+
+    private static OptionalInt label(Service service) {
+        return SubsetLabel.find(service.spec().labels());
+    }
+
+    private boolean isLarge(Service service, long tasks, View view) {
+        OptionalInt label = label(service);
+        return label.isPresent() ? label.getAsInt() != SubsetLabel.ALL : exceeds(tasks, view);
+    }
+
+    private static int wanted(Service service, View view) {
         long tasks =
                 switch (service.spec().mode()) {
                     case ServiceMode.Replicated(var replicas) -> replicas;

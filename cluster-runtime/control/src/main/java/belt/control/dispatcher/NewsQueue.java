@@ -8,8 +8,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import java.util.function.Predicate;
 
-/// The sessions with assignments to send. A message costs as much as several tasks in it. So nodes that get one after the other share a
+/// The sessions with assignments or tasks of large services to send. A message costs as much as several tasks in it. So nodes that get one after the other share a
 /// limited rate, and wait in turn: in a deployment on thousands of nodes each gets few long messages. Used only by the dispatcher's thread.
 final class NewsQueue {
     /// A node that got nothing for so long does not wait.
@@ -20,6 +21,7 @@ final class NewsQueue {
 
     static final Duration PER_MESSAGE = Duration.ofMillis(1);
 
+    private final Predicate<Session> networks;
     private final List<Session> fresh = new ArrayList<>();
     private final SequencedSet<Session> waiting = new LinkedHashSet<>();
     private final Map<Session, Long> lastSent = new HashMap<>();
@@ -27,7 +29,9 @@ final class NewsQueue {
     /// Until when the messages so far have used up the rate.
     private long spentUntil;
 
-    NewsQueue(long nowNanos) {
+    /// @param networks sends a node the changes of its networks, and says whether there were any
+    NewsQueue(long nowNanos, Predicate<Session> networks) {
+        this.networks = networks;
         spentUntil = nowNanos - BURST * PER_MESSAGE.toNanos();
     }
 
@@ -68,9 +72,12 @@ final class NewsQueue {
 
     private void send(Session session, long nowNanos) {
         session.queued = false;
+        boolean sent = networks.test(session); // before the tasks that need them
         Message.Assignments news = session.takeNews();
         if (news != null) {
             session.link.send(news);
+        }
+        if (sent || news != null) {
             lastSent.put(session, nowNanos);
         }
     }

@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Who is told of the endpoints of large services on one network.
 ///
-/// Two nodes are a *pair* once one has the other in its {@link Shares}, or has asked for one of its addresses. They are
+/// Two nodes are a *pair* once one has the other in its {@link Subsets}, or has asked for one of its addresses. They are
 /// told of each other's endpoints for as long as both are on the network, so connections last and replies find their
-/// way. An endpoint outside a node's share is told as one that does not serve. A node that *knows all* is a pair with
+/// way. An endpoint outside a node's subset is told as one that does not serve. A node that *knows all* is a pair with
 /// every node, and uses all endpoints. Used only by the dispatcher's thread.
 final class PartialNetwork {
     /// What a node is to be sent.
@@ -27,9 +27,15 @@ final class PartialNetwork {
         /// @param endpoint null if the node is to forget it
         void endpoint(long node, EndpointKey key, @Nullable Endpoint endpoint);
 
+        /// Of an endpoint that the node has, only {@link Endpoint#serving} has changed.
+        void serving(long node, Endpoint endpoint);
+
         /// {@link #isPair} has changed, or may have.
         void pair(long node, long other);
     }
+
+    /// Of one name: all tasks of a service may have the same host name.
+    private static final int MAX_ADDRESSES = 64;
 
     private final Sender sender;
     private final boolean ingress;
@@ -74,7 +80,13 @@ final class PartialNetwork {
     // ---- endpoints ----
 
     /// @param before what {@link #find} has, on the same node
-    void put(@Nullable Endpoint before, Endpoint endpoint) {
+    void put(@Nullable Endpoint before, Endpoint now) {
+        Endpoint flipped = before == null ? null : before.withServing(now.serving());
+        boolean onlyServing = now.equals(flipped);
+        Endpoint endpoint =
+                flipped != null && onlyServing
+                        ? flipped
+                        : now; // keeps what is in the old generation
         endpoints.put(endpoint.key().id(), endpoint);
         if (before != null) {
             byAddress.remove(before);
@@ -90,17 +102,23 @@ final class PartialNetwork {
             sender.endpoint(endpoint.node(), endpoint.key(), endpoint);
             return;
         }
+        boolean othersHaveIt = !ingress || !endpoint.serving();
         for (long node : told(endpoint.node())) {
-            if (uses(node, endpoint.node(), service)) {
-                sender.endpoint(node, endpoint.key(), endpoint);
-            } else if (before == null || !before.resting().equals(endpoint.resting())) {
-                sender.endpoint(node, endpoint.key(), endpoint.resting());
+            boolean uses = uses(node, endpoint.node(), service);
+            if (uses && onlyServing && (othersHaveIt || node == endpoint.node())) {
+                sender.serving(node, endpoint);
+            } else if (uses || !onlyServing) {
+                sender.endpoint(node, endpoint.key(), uses ? endpoint : endpoint.resting());
             }
         }
     }
 
-    void remove(Endpoint endpoint) {
-        endpoints.remove(endpoint.key().id());
+    /// @return null if there was none
+    @Nullable Endpoint remove(String id) {
+        Endpoint endpoint = endpoints.remove(id);
+        if (endpoint == null) {
+            return null;
+        }
         byAddress.remove(endpoint);
         byName.remove(endpoint);
         services.computeIfPresent(
@@ -110,6 +128,7 @@ final class PartialNetwork {
                     return service.size() == 0 ? null : service;
                 });
         told(endpoint.node()).forEach(node -> sender.endpoint(node, endpoint.key(), null));
+        return endpoint;
     }
 
     private boolean uses(long node, long host, ServiceHosts service) {
@@ -205,20 +224,18 @@ final class PartialNetwork {
         return !known;
     }
 
-    /// Brings the shares up to date.
+    /// Brings the subsets up to date.
     ///
     /// @param atOnce also those of services that are only starting
-    /// @param wanted the number of tasks that a service is to have; one that is to have none keeps its shares
-    /// @param share how many of them a node uses
-    void share(long nowNanos, boolean atOnce, ToIntFunction<ServiceId> wanted, int share) {
+    /// @param sizes a service that is to have no tasks keeps its subsets
+    void balance(long nowNanos, boolean atOnce, Function<ServiceId, LargeServices.Size> sizes) {
         services.forEach((id, service) -> {
-            int tasks = wanted.applyAsInt(id);
-            if (atOnce ? service.serves() : tasks > 0 && service.isDue(nowNanos)) {
-                service.share(
+            LargeServices.Size size = sizes.apply(id);
+            if (atOnce ? service.serves() : size.tasks() > 0 && service.isDue(nowNanos, size)) {
+                service.balance(
                         nowNanos,
                         nodes,
-                        tasks,
-                        share,
+                        size,
                         (node, host) -> {
                             if (node != host && nodes.contains(host) && !pair(node, host)) {
                                 tell(node, host, service);
@@ -230,21 +247,28 @@ final class PartialNetwork {
 
     // ---- questions of nodes ----
 
-    /// Tells a node of the host of an address, if there is one.
-    void introduce(long node, String address) {
+    /// Tells a node and the host of an address of each other.
+    ///
+    /// @return the two; none if no endpoint has the address
+    List<Long> introduce(long node, String address) {
+        var told = new ArrayList<Long>();
         if (nodes.contains(node)) {
-            byAddress.find(address).forEach(each -> pair(node, each.node()));
+            for (Endpoint each : byAddress.find(address)) {
+                pair(node, each.node());
+                told.addAll(List.of(node, each.node()));
+            }
         }
+        return told;
     }
 
     /// The addresses of the serving endpoints that have a name; none for a node that is not on the network.
-    List<String> resolve(long node, String name, int limit) {
+    List<String> resolve(long node, String name) {
         return !nodes.contains(node)
                 ? List.of()
                 : byName.find(name).stream()
                         .filter(Endpoint::serving)
                         .flatMap(each -> each.addresses().stream())
-                        .limit(limit)
+                        .limit(MAX_ADDRESSES)
                         .toList();
     }
 }

@@ -8,14 +8,15 @@ import belt.api.Message.NetworkDelivery;
 import belt.api.Message.NetworkService;
 import belt.api.Message.NetworkUpdate;
 import belt.api.Message.ServiceKey;
+import belt.api.Message.ServingChange;
 import belt.api.Message.SitePeer;
 import belt.model.Protocol;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ final class PendingNetworkUpdate {
         }
 
         List<V> changed() {
-            var all = new ArrayList<V>();
+            var all = new ArrayList<V>(values.size());
             for (V value : values.values()) {
                 if (value != null) {
                     all.add(value);
@@ -61,6 +62,9 @@ final class PendingNetworkUpdate {
     /// would send there in the clear.
     boolean knowsSites = true;
 
+    /// Whether it understands a {@link ServingChange}.
+    boolean knowsLookups;
+
     private boolean full;
 
     /// Networks that the node has left and joined again since: its state of them is obsolete.
@@ -68,6 +72,7 @@ final class PendingNetworkUpdate {
 
     private Pending<String, NetworkDelivery> networks = new Pending<>();
     private Pending<EndpointKey, Endpoint> endpoints = new Pending<>();
+    private Map<EndpointKey, Boolean> serving = new HashMap<>();
     private Pending<ServiceKey, NetworkService> services = new Pending<>();
     private Pending<PortKey, MeshPort> ports = new Pending<>();
     private final List<MeshPort> removedPorts = new ArrayList<>();
@@ -84,6 +89,7 @@ final class PendingNetworkUpdate {
         renewed.clear();
         networks = new Pending<>();
         endpoints = new Pending<>();
+        serving = new HashMap<>();
         services = new Pending<>();
         ports = new Pending<>();
         removedPorts.clear();
@@ -93,6 +99,7 @@ final class PendingNetworkUpdate {
     void network(String id, @Nullable NetworkDelivery delivery) {
         if (delivery == null) {
             endpoints.values.keySet().removeIf(each -> each.network().equals(id));
+            serving.keySet().removeIf(each -> each.network().equals(id));
             services.values.keySet().removeIf(each -> each.network().equals(id));
             renewed.remove(id);
         } else if (networks.isGone(id)) {
@@ -103,6 +110,16 @@ final class PendingNetworkUpdate {
 
     void endpoint(EndpointKey key, @Nullable Endpoint endpoint) {
         endpoints.put(key, endpoint == null || isHidden(endpoint.peer()) ? null : endpoint);
+        serving.remove(key);
+    }
+
+    /// The same for an endpoint that the node was told of, if only {@link Endpoint#serving} has changed.
+    void serving(Endpoint endpoint) {
+        if (knowsLookups && !endpoints.values.containsKey(endpoint.key())) {
+            serving.put(endpoint.key(), endpoint.serving());
+        } else {
+            endpoint(endpoint.key(), endpoint);
+        }
     }
 
     void service(ServiceKey key, @Nullable NetworkService service) {
@@ -126,20 +143,18 @@ final class PendingNetworkUpdate {
         return !knowsSites && peer != null && !peer.location().site().isEmpty();
     }
 
-    private boolean isEmpty() {
+    boolean isEmpty() {
         return !full
                 && networks.values.isEmpty()
                 && endpoints.values.isEmpty()
+                && serving.isEmpty()
                 && services.values.isEmpty()
                 && ports.values.isEmpty()
                 && gateways.values.isEmpty();
     }
 
-    /// Returns and clears all changes, as one update; empty if there are none.
-    Optional<NetworkUpdate> take(long revision) {
-        if (isEmpty()) {
-            return Optional.empty();
-        }
+    /// Returns and clears all changes, as one update.
+    NetworkUpdate take(long revision) {
         List<PortKey> gone = ports.gone();
         var goneNetworks = new ArrayList<>(networks.gone());
         goneNetworks.addAll(renewed);
@@ -160,8 +175,22 @@ final class PendingNetworkUpdate {
                                                 new PortKey(each.published(), each.protocol())))
                                 .toList(),
                         gateways.changed(),
-                        gateways.gone());
+                        gateways.gone(),
+                        servingChanges());
         clear();
-        return Optional.of(update);
+        return update;
+    }
+
+    private List<ServingChange> servingChanges() {
+        var begun = new HashMap<String, List<String>>();
+        var ceased = new HashMap<String, List<String>>();
+        serving.forEach((key, serves) ->
+                (serves ? begun : ceased)
+                        .computeIfAbsent(key.network(), _ -> new ArrayList<>())
+                        .add(key.id()));
+        var changes = new ArrayList<ServingChange>();
+        begun.forEach((network, ids) -> changes.add(new ServingChange(network, true, ids)));
+        ceased.forEach((network, ids) -> changes.add(new ServingChange(network, false, ids)));
+        return changes;
     }
 }

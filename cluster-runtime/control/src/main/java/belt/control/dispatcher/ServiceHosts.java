@@ -11,19 +11,19 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The endpoints of a large service on one network, by their hosts, and the {@link Shares} of the nodes. Used only by the
+/// The endpoints of a large service on one network, by their hosts, and the {@link Subsets} of the nodes. Used only by the
 /// dispatcher's thread.
 final class ServiceHosts {
-    /// How long the first shares wait for half of the hosts. Those that start first would get all nodes' connections.
-    private static final Duration FIRST_SHARES = Duration.ofSeconds(1);
+    /// How long the first subsets wait for half of the hosts. Those that start first would get all nodes' connections.
+    private static final Duration FIRST_SUBSETS = Duration.ofSeconds(1);
 
-    /// The least time between two changes of a share that still serves. Each costs the endpoints of its new hosts, and
+    /// The least time between two changes of a subset that still serves. Each costs the endpoints of its new hosts, and
     /// many hosts come and go within seconds.
     private static final Duration REBALANCE = Duration.ofSeconds(5);
 
     private static final long[] NO_HOSTS = {};
 
-    interface ShareChange {
+    interface SubsetChange {
         /// A node begins or ceases to send connections to a host.
         void between(long node, long host);
     }
@@ -40,11 +40,12 @@ final class ServiceHosts {
     }
 
     private final TreeMap<Long, Host> hosts = new TreeMap<>();
-    private Map<Long, long[]> shares = new HashMap<>();
+    private Map<Long, long[]> subsets = new HashMap<>();
     private int size;
     private int servingHosts;
     private boolean changed;
     private boolean balanced;
+    private LargeServices.@Nullable Size balancedFor;
     private OptionalLong balancedAtNanos = OptionalLong.empty();
     private OptionalLong servingSinceNanos = OptionalLong.empty();
 
@@ -62,7 +63,7 @@ final class ServiceHosts {
     }
 
     boolean isUsed(long host, long byNode) {
-        return Arrays.binarySearch(shares.getOrDefault(byNode, NO_HOSTS), host) >= 0;
+        return Arrays.binarySearch(subsets.getOrDefault(byNode, NO_HOSTS), host) >= 0;
     }
 
     void put(Endpoint endpoint) {
@@ -106,19 +107,20 @@ final class ServiceHosts {
 
     /// A node has left the network.
     ///
-    /// @param others those that may have it in their shares
+    /// @param others those that may have it in their subsets
     void left(long node, Collection<Long> others) {
         changed = true;
-        shares.remove(node);
+        subsets.remove(node);
         for (Long other : others) {
-            shares.computeIfPresent(
+            subsets.computeIfPresent(
                     other,
-                    (_, share) -> Arrays.stream(share).filter(host -> host != node).toArray());
+                    (_, subset) -> Arrays.stream(subset).filter(host -> host != node).toArray());
         }
     }
 
-    /// Whether the shares are to be made anew.
-    boolean isDue(long nowNanos) {
+    /// Whether the subsets are to be made anew.
+    boolean isDue(long nowNanos, LargeServices.Size wanted) {
+        changed |= !wanted.equals(balancedFor);
         if (!serves() || (!changed && (balanced || !mayRebalance(nowNanos)))) {
             return false;
         }
@@ -126,7 +128,7 @@ final class ServiceHosts {
         servingSinceNanos = OptionalLong.of(since);
         return balancedAtNanos.isPresent()
                 || 2 * servingHosts >= hosts.size()
-                || nowNanos - since >= FIRST_SHARES.toNanos();
+                || nowNanos - since >= FIRST_SUBSETS.toNanos();
     }
 
     private boolean mayRebalance(long nowNanos) {
@@ -134,31 +136,31 @@ final class ServiceHosts {
                 || nowNanos - balancedAtNanos.getAsLong() >= REBALANCE.toNanos();
     }
 
-    /// Makes the shares anew; soon after the last time only those that have no serving task.
+    /// Makes the subsets anew; soon after the last time only those that have no serving task.
     ///
     /// @param nodes on the network, sorted
-    /// @param wanted the number of tasks that the service is to have
-    /// @param share how many of them a node uses
-    void share(long nowNanos, Collection<Long> nodes, int wanted, int share, ShareChange change) {
+    void balance(
+            long nowNanos, Collection<Long> nodes, LargeServices.Size wanted, SubsetChange change) {
         long[] ring =
                 hosts.entrySet().stream()
                         .filter(each -> each.getValue().isInRing())
                         .mapToLong(Map.Entry::getKey)
                         .toArray();
-        int width = Shares.width(ring.length, Math.max(wanted, size), share);
-        Map<Long, long[]> former = shares;
-        shares = Shares.of(nodes, ring, width, this::serves);
+        int width = Subsets.width(ring.length, Math.max(wanted.tasks(), size), wanted.subset());
+        Map<Long, long[]> former = subsets;
+        subsets = Subsets.of(nodes, ring, width, this::serves);
         changed = false;
+        balancedFor = wanted;
         balanced = mayRebalance(nowNanos);
         if (balanced) {
             balancedAtNanos = OptionalLong.of(nowNanos);
         } else {
-            shares.replaceAll((node, now) -> {
+            subsets.replaceAll((node, now) -> {
                 long[] before = former.getOrDefault(node, NO_HOSTS);
                 return Arrays.stream(before).anyMatch(this::serves) ? before : now;
             });
         }
-        shares.forEach((node, now) -> {
+        subsets.forEach((node, now) -> {
             long[] before = former.getOrDefault(node, NO_HOSTS);
             if (!Arrays.equals(before, now)) {
                 report(node, now, before, change);
@@ -172,7 +174,7 @@ final class ServiceHosts {
         return known != null && known.serving > 0;
     }
 
-    private static void report(long node, long[] these, long[] unlessIn, ShareChange change) {
+    private static void report(long node, long[] these, long[] unlessIn, SubsetChange change) {
         for (long host : these) {
             if (Arrays.binarySearch(unlessIn, host) < 0) {
                 change.between(node, host);

@@ -49,6 +49,11 @@ final class Session {
         this.link = link;
     }
 
+    /// Once the node has confirmed this revision, it has every change of the networks so far.
+    long currentRevision() {
+        return pendingUpdate.isEmpty() ? sentRevision : sentRevision + 1;
+    }
+
     /// Whether the session uses exactly this stream: a node that has reconnected has another one.
     @SuppressWarnings("ReferenceEquality")
     boolean owns(NodeLink other) {

@@ -31,6 +31,7 @@ import belt.store.Change;
 import belt.store.Watch;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +43,11 @@ abstract class FedNodes {
     static final LargeServices.Limits LIMITS = new LargeServices.Limits(20, 0, 4);
 
     final SteppedCluster cluster = new SteppedCluster();
-    final NetworkFeed feed = new NetworkFeed(cluster.store, LIMITS);
+
+    /// The sessions whose update waits for their turn.
+    final Set<Session> queued = new LinkedHashSet<>();
+
+    final NetworkFeed feed = new NetworkFeed(cluster.store, LIMITS, queued::add);
     final DrainGate gate = new DrainGate(feed, DispatcherSettings.DEFAULT.linger());
     final Map<NodeId, Told> told = new LinkedHashMap<>();
     private Watch watch;
@@ -69,7 +74,7 @@ abstract class FedNodes {
 
         @Override
         public void send(Message message) {
-            var update = (NetworkUpdate) message;
+            var update = ((NetworkUpdate) message).inFull(table::endpoint);
             table.apply(update);
             things += update.endpoints().size() + update.services().size() + update.ports().size();
         }
@@ -131,6 +136,7 @@ abstract class FedNodes {
         var link = new Told(node.id());
         told.put(node.id(), link);
         var session = new Session(link);
+        session.pendingUpdate.knowsLookups = node.description().knowsLookups();
         feed.greet(session, node);
         return session;
     }
@@ -140,6 +146,13 @@ abstract class FedNodes {
     }
 
     void turn() {
+        publish();
+        queued.forEach(feed::send);
+        queued.clear();
+    }
+
+    /// A turn in which the queue sends nothing.
+    void publish() {
         List<Change> changes = watch.poll();
         feed.observe(java.util.Objects.requireNonNull(changes));
         feed.publish();
@@ -183,7 +196,7 @@ abstract class FedNodes {
 
     /// The update that a node would receive if it connected now, to a leader for which no service is large.
     NetworkUpdate anew(NodeId id) {
-        var fresh = new NetworkFeed(cluster.store);
+        var fresh = new NetworkFeed(cluster.store, LargeServices.Limits.DEFAULT, _ -> {});
         fresh.open();
         var link = new Told(id);
         fresh.greet(new Session(link), cluster.node(id));

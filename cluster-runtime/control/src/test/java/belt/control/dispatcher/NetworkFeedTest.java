@@ -344,7 +344,7 @@ class NetworkFeedTest extends FedNodes {
 
     @Test
     void aHostNameWithATemplateIsKnownOnEveryNode() {
-        ServiceSpec plain = service("peer", 2, 8080);
+        ServiceSpec plain = service("peer", 4, 8080, "front");
         create(
                 plain.withTask(
                         plain.task()
@@ -358,7 +358,7 @@ class NetworkFeedTest extends FedNodes {
         turn();
         assertThat(told.values())
                 .allSatisfy(node ->
-                        assertThat(node.table.endpoints("n-ingress"))
+                        assertThat(node.table.endpoints("n-front"))
                                 .flatMap(Message.Endpoint::names)
                                 .contains("peer-1", "peer-2"));
     }

@@ -15,7 +15,7 @@ class NewsQueueTest {
 
     private final Store store = new Store();
     private final List<NodeId> sent = new ArrayList<>();
-    private final NewsQueue queue = new NewsQueue(0);
+    private final NewsQueue queue = new NewsQueue(0, _ -> false);
     private final List<Session> sessions =
             IntStream.range(0, NODES)
                     .mapToObj(i -> new NodeId("n" + i))

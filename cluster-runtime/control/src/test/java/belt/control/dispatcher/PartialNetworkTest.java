@@ -10,7 +10,10 @@ import belt.control.Specs;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.ServiceId;
+import belt.model.ServiceSpec;
+import belt.model.SubsetLabel;
 import belt.model.Task;
+import belt.model.TaskState;
 import belt.overlay.table.NetworkTable;
 import belt.store.Action;
 import java.util.ArrayList;
@@ -76,7 +79,7 @@ class PartialNetworkTest extends FedNodes {
     }
 
     @Test
-    void eachNodeUsesAShareAndEachTaskIsUsedByAsManyNodes() {
+    void eachNodeUsesASubsetAndEachTaskIsUsedByAsManyNodes() {
         web();
 
         for (String network : List.of(FRONT, INGRESS)) {
@@ -95,7 +98,7 @@ class PartialNetworkTest extends FedNodes {
     }
 
     @Test
-    void anAddressThatIsAskedForIsToldBothWaysAndGetsNoShare() {
+    void anAddressThatIsAskedForIsToldBothWaysAndGetsNoSubset() {
         web();
         Node asker = node(0);
         Node far = node(6);
@@ -103,7 +106,7 @@ class PartialNetworkTest extends FedNodes {
         List<String> addresses = on(far, far, FRONT).getFirst().addresses();
 
         feed.find(session(asker), new Message.FindAddresses(FRONT, addresses));
-        turn();
+        publish();
 
         assertThat(on(far, asker, FRONT)).hasSize(2).noneMatch(Endpoint::serving);
         assertThat(on(asker, far, FRONT)).hasSize(2).noneMatch(Endpoint::serving);
@@ -180,6 +183,57 @@ class PartialNetworkTest extends FedNodes {
         cluster.scale(web, 10);
         settle();
         isAllToldToAll("after scaling down");
+    }
+
+    private void label(ServiceId service, String value) {
+        ServiceSpec spec = cluster.service(service).spec();
+        cluster.update(
+                service,
+                new ServiceSpec(
+                        spec.name(),
+                        Map.of(SubsetLabel.NAME, value),
+                        spec.task(),
+                        spec.mode(),
+                        null,
+                        null,
+                        spec.endpoint()));
+        settle();
+    }
+
+    @Test
+    void theLabelGoesBeforeTheSize() {
+        ServiceId web = web();
+
+        label(web, "all");
+        isAllToldToAll("with all");
+
+        cluster.scale(web, 12);
+        settle();
+        label(web, "5");
+        assertThat(table(node(0)).endpoints(FRONT)).hasSize(5).allMatch(Endpoint::serving);
+        check("with 5");
+    }
+
+    @Test
+    void aStopWaitsUntilTheNodesHaveHadTheirTurn() {
+        Task before = cluster.running(web()).getFirst();
+        cluster.propose(new Action.DesireTasks(List.of(before.number()), TaskState.SHUTDOWN));
+        Task after = cluster.store.read(view -> view.task(before.id()).orElseThrow());
+        long later = System.nanoTime() + DrainGate.SILENT_TIMEOUT.toNanos();
+
+        assertThat(gate.holds(before, after)).isTrue();
+        publish();
+        gate.published();
+        nodes.values().forEach(each -> each.appliedRevision = each.sentRevision);
+        assertThat(queued).hasSize(3);
+        assertThat(gate.release(later)).isEmpty();
+        assertThat(gate.release(later + DispatcherSettings.DEFAULT.linger().toNanos())).isEmpty();
+
+        turn();
+        nodes.values().forEach(each -> each.appliedRevision = each.sentRevision);
+        assertThat(gate.release(later)).as("it lingers").isEmpty();
+        assertThat(gate.release(later + DispatcherSettings.DEFAULT.linger().toNanos()))
+                .containsExactly(before.id());
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ServiceHostsTest {
     private static final List<Long> NODES = LongStream.range(0, 200).boxed().toList();
+    private static final LargeServices.Size SIZE = new LargeServices.Size(200, 3);
 
     private final ServiceHosts service = new ServiceHosts();
     private int changes;
@@ -22,13 +23,13 @@ class ServiceHostsTest {
     }
 
     private void turn(Duration now) {
-        if (service.isDue(now.toNanos())) {
-            service.share(now.toNanos(), NODES, 200, 3, (_, _) -> changes++);
+        if (service.isDue(now.toNanos(), SIZE)) {
+            service.balance(now.toNanos(), NODES, SIZE, (_, _) -> changes++);
         }
     }
 
     @Test
-    void hostsThatStopOneByOneDoNotMoveAllSharesEachTime() {
+    void hostsThatStopOneByOneDoNotMoveAllSubsetsEachTime() {
         NODES.forEach(host -> service.put(on(host)));
         turn(Duration.ZERO);
         changes = 0;
@@ -43,7 +44,7 @@ class ServiceHostsTest {
     }
 
     @Test
-    void aNewHostGetsItsPlaceInTheSharesWithoutAFurtherChange() {
+    void aNewHostGetsItsPlaceInTheSubsetsWithoutAFurtherChange() {
         NODES.stream().filter(host -> host != 50).forEach(host -> service.put(on(host)));
         turn(Duration.ZERO);
 
@@ -53,6 +54,6 @@ class ServiceHostsTest {
 
         turn(Duration.ofSeconds(5));
         assertThat(service.isUsed(50, 49)).isTrue();
-        assertThat(service.isDue(Duration.ofMinutes(1).toNanos())).isFalse();
+        assertThat(service.isDue(Duration.ofMinutes(1).toNanos(), SIZE)).isFalse();
     }
 }

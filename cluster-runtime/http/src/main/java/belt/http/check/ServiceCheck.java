@@ -12,6 +12,7 @@ import belt.model.Protocol;
 import belt.model.PublishMode;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
+import belt.model.SubsetLabel;
 import belt.model.UpdateConfig;
 import java.util.HashSet;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class ServiceCheck {
         schedule(spec);
         autoscale(spec);
         claims(spec);
+        subset(spec);
         update(spec.update());
         update(spec.rollback());
         endpoint(spec.endpoint());
@@ -115,6 +117,15 @@ public final class ServiceCheck {
             spec.checkAutoscale();
         } catch (IllegalArgumentException e) {
             throw Rpc.invalidArgument(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void subset(ServiceSpec spec) {
+        String text = spec.labels().get(SubsetLabel.NAME);
+        if (text != null && SubsetLabel.find(spec.labels()).isEmpty()) {
+            throw Rpc.invalidArgument(
+                    "the label %s is \"%s\": give a number of tasks from 1 on, or all"
+                            .formatted(SubsetLabel.NAME, text));
         }
     }
 

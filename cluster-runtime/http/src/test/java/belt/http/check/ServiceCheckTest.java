@@ -60,6 +60,18 @@ class ServiceCheckTest {
         check("web", "'Image':'" + image + "'", "", "");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "-1", "", "ALL", "1.5", "99999999999"})
+    void aSubsetIsANumberOfTasksOrAll(String wrong) {
+        String labels = ",'Labels':{'belt.subset':'%s'}";
+        check("web", "'Image':'x'", "", labels.formatted("64"));
+        check("web", "'Image':'x'", "", labels.formatted("all"));
+        refused(
+                400,
+                "the label belt.subset is \"" + wrong + "\"",
+                () -> check("web", "'Image':'x'", "", labels.formatted(wrong)));
+    }
+
     @Test
     void templatesNameWhatNodesCanFillIn() {
         check("web", "'Image':'x','Env':['A={{.Task.Slot}}','B={{.Service.Labels.x}}']", "", "");

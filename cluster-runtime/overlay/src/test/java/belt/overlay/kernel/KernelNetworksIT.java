@@ -162,7 +162,7 @@ class KernelNetworksIT {
     @Test
     void aLinkWaitsForItsContainerAsLongAsItHasItsAddress() throws Exception {
         KernelNetworks first = cluster.networks.getFirst();
-        var slow = Tables.resting(TwoNodes.shop(1, 9));
+        var slow = TwoNodes.shop(1, 9).resting();
         first.apply(Tables.endpoints(List.of(slow), List.of())).get(10, TimeUnit.SECONDS);
         String link = first.attach(Tables.SHOP, "slow0123456789", slow.addresses()).name();
         var links = Lab.command(cluster.nodes.getFirst(), "ip", "link");
@@ -209,7 +209,7 @@ class KernelNetworksIT {
         }
         KernelNetworks first = cluster.networks.getFirst();
         var leaving = List.of(TwoNodes.shop(2, 1), TwoNodes.ingress(2, 1));
-        first.apply(Tables.endpoints(leaving.stream().map(Tables::resting).toList(), List.of()))
+        first.apply(Tables.endpoints(leaving.stream().map(Endpoint::resting).toList(), List.of()))
                 .get(9, TimeUnit.SECONDS);
         for (int i = 0; i < 6; i++) {
             assertThat(Lab.ask(cluster.at("s11"), TwoNodes.VIP, 80)).matches("s(11|12|22) .*");
@@ -251,7 +251,7 @@ class KernelNetworksIT {
         KernelNetworks first = cluster.networks.getFirst();
         List<Endpoint> tasks =
                 List.of(endpoint("i11"), endpoint("i12"), endpoint("i21"), endpoint("i22"));
-        first.apply(Tables.endpoints(tasks.stream().map(Tables::resting).toList(), List.of()))
+        first.apply(Tables.endpoints(tasks.stream().map(Endpoint::resting).toList(), List.of()))
                 .get(9, TimeUnit.SECONDS);
         try (DatagramSocket holder =
                         Lab.in(cluster.nodes.getFirst(), () -> new DatagramSocket(8080));

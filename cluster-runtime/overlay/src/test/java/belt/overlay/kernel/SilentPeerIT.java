@@ -2,6 +2,7 @@ package belt.overlay.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.api.Message.Endpoint;
 import belt.api.Message.MeshPort;
 import belt.core.Deadline;
 import belt.linux.AddressSet;
@@ -146,7 +147,7 @@ class SilentPeerIT {
         var own =
                 Stream.of(1, 2)
                         .flatMap(k -> Stream.of(TwoNodes.shop(1, k), TwoNodes.ingress(1, k)));
-        first.apply(Tables.endpoints(own.map(Tables::resting).toList(), List.of()))
+        first.apply(Tables.endpoints(own.map(Endpoint::resting).toList(), List.of()))
                 .get(30, TimeUnit.SECONDS);
 
         assertThat(answering()).containsExactly("i21", "i22", "n1", "s21", "s22");

@@ -99,18 +99,6 @@ final class Tables {
                 List.of());
     }
 
-    /// The same endpoint, but without new connections.
-    static Endpoint resting(Endpoint endpoint) {
-        return new Endpoint(
-                endpoint.key(),
-                endpoint.node(),
-                endpoint.host(),
-                endpoint.addresses(),
-                endpoint.service(),
-                endpoint.names(),
-                false);
-    }
-
     static NetworkUpdate endpoints(List<Endpoint> changed, List<EndpointKey> removed) {
         return new NetworkUpdate(
                 false, 2, List.of(), List.of(), changed, removed, List.of(), List.of(), List.of(),

@@ -10,15 +10,15 @@ import java.util.stream.LongStream;
 /// To which hosts of a large service each node sends its connections. The hosts stand in a ring by their numbers. Each
 /// uses those around itself, and the other nodes are spread evenly over the ring. So all hosts get about as many
 /// connections, a new leader chooses the same, and the loss of a host changes little.
-final class Shares {
+final class Subsets {
     /// With fewer, the loss of one host would double the load of another.
     private static final int MIN_HOSTS = 3;
 
-    private Shares() {}
+    private Subsets() {}
 
-    /// How many of the hosts together have a share of the tasks.
-    static int width(int hosts, int tasks, int share) {
-        long needed = Math.ceilDiv((long) share * hosts, Math.max(1, tasks));
+    /// How many of the hosts together have a subset of the tasks.
+    static int width(int hosts, int tasks, int subset) {
+        long needed = Math.ceilDiv((long) subset * hosts, Math.max(1, tasks));
         return (int) Math.min(hosts, Math.max(MIN_HOSTS, needed));
     }
 
@@ -28,9 +28,9 @@ final class Shares {
     /// @return each node's hosts, sorted
     static Map<Long, long[]> of(
             Collection<Long> nodes, long[] hosts, int width, LongPredicate serving) {
-        var shares = new HashMap<Long, long[]>();
+        var subsets = new HashMap<Long, long[]>();
         if (hosts.length == 0) {
-            return shares;
+            return subsets;
         }
         int[] untilServing = untilServing(hosts, serving);
         long others = nodes.stream().filter(node -> Arrays.binarySearch(hosts, node) < 0).count();
@@ -45,13 +45,13 @@ final class Shares {
             if (untilServing[first] >= width) {
                 steps = LongStream.concat(steps, LongStream.of(untilServing[first]));
             }
-            shares.put(
+            subsets.put(
                     node,
                     steps.map(step -> hosts[(int) (first + step) % hosts.length])
                             .sorted()
                             .toArray());
         }
-        return shares;
+        return subsets;
     }
 
     /// For each place in the ring, the steps to the next host that serves; -1 if none does.

@@ -1,0 +1,107 @@
+package belt.control.dispatcher;
+
+import belt.api.Message.MeshPort;
+import belt.api.Message.NetworkService;
+import belt.api.Message.ServiceKey;
+import belt.model.Service;
+import belt.model.ServiceId;
+import belt.store.View;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Tells nodes of the names and virtual addresses of services, and of their published ports. Used only by the
+/// dispatcher's thread.
+final class ServiceFeed {
+    private final Audience audience;
+
+    // the state already sent, which is compared with the current one
+    private final Map<ServiceId, List<NetworkService>> services = new HashMap<>();
+    private final Map<ServiceId, List<MeshPort>> ports = new HashMap<>();
+
+    ServiceFeed(Audience audience) {
+        this.audience = audience;
+    }
+
+    void clear() {
+        services.clear();
+        ports.clear();
+    }
+
+    void changed(Service service, View view) {
+        put(service.id(), EndpointFacts.of(service, view));
+        portsChanged(service, view);
+    }
+
+    void removed(ServiceId service) {
+        put(service, List.of());
+        putPorts(service, List.of());
+    }
+
+    void portsChanged(Service service, View view) {
+        putPorts(service.id(), EndpointFacts.ports(service, view));
+    }
+
+    /// Tells a node of all services on a network.
+    void tellNetwork(Session session, String network) {
+        for (List<NetworkService> all : services.values()) {
+            for (NetworkService service : all) {
+                if (service.key().network().equals(network)) {
+                    audience.now(session).service(service.key(), service);
+                }
+            }
+        }
+    }
+
+    /// Tells a node of all published ports.
+    void tellPorts(Session session) {
+        ports.values().forEach(all -> all.forEach(audience.now(session)::port));
+    }
+
+    private void put(ServiceId id, List<NetworkService> now) {
+        List<NetworkService> told = services.getOrDefault(id, List.of());
+        for (NetworkService service : told) {
+            if (now.stream().noneMatch(each -> each.key().equals(service.key()))) {
+                tell(service.key(), null);
+            }
+        }
+        for (NetworkService service : now) {
+            if (!told.contains(service)) {
+                tell(service.key(), service);
+            }
+        }
+        keep(services, id, now);
+    }
+
+    private void tell(ServiceKey key, @Nullable NetworkService service) {
+        audience.on(key.network()).forEach(each -> audience.now(each).service(key, service));
+    }
+
+    private void putPorts(ServiceId service, List<MeshPort> now) {
+        List<MeshPort> told = ports.getOrDefault(service, List.of());
+        if (now.equals(told)) {
+            return;
+        }
+        for (Session session : audience.all()) {
+            PendingNetworkUpdate update = audience.now(session);
+            told.stream()
+                    .filter(port -> now.stream().noneMatch(each -> isSamePort(each, port)))
+                    .forEach(update::portGone);
+            now.stream().filter(port -> !told.contains(port)).forEach(update::port);
+        }
+        keep(ports, service, now);
+    }
+
+    private static boolean isSamePort(MeshPort port, MeshPort other) {
+        return port.published() == other.published() && port.protocol() == other.protocol();
+    }
+
+    private static <V> void keep(Map<ServiceId, List<V>> map, ServiceId id, List<V> values) {
+        if (values.isEmpty()) {
+            map.remove(id);
+        } else {
+            map.put(id, values);
+        }
+    }
+}
