@@ -1,5 +1,5 @@
 # Echoes over TCP and UDP after its node's name, and asks others of its kind. Prints what has answered, in order.
-import os, signal, socket, sys, threading
+import os, signal, socket, sys, threading, time
 
 PORT = 9000
 NAME = 16  # bytes at the start of an answer
@@ -82,4 +82,30 @@ def spread(protocol, address, size, tasks):
     print(*sorted(heard))
 
 
-{"serve": serve, "mtu": mtu, "pairs": pairs, "spread": spread}[sys.argv[1]](*sys.argv[2:])
+def tasks():
+    print(*socket.gethostbyname_ex("tasks.probe")[2])
+
+
+def each(*addresses):
+    for ask in (tcp, udp):
+        print(ask.__name__, *sorted(attempt(ask, address, os.urandom(512)) for address in addresses))
+
+
+def hold(signal_file, count, *addresses):
+    """Opens connections to each address, and uses them once the file exists."""
+    clients = [socket.create_connection((address, PORT), timeout=20) for address in addresses * int(count)]
+    print("open", file=sys.stderr, flush=True)
+    end = time.time() + 600
+    while not os.path.exists(signal_file) and time.time() < end:
+        time.sleep(0.1)
+    os.remove(signal_file)
+
+    def finish(client, _):
+        client.shutdown(socket.SHUT_WR)
+        return client.makefile("rb").read().decode().strip()
+
+    print(*sorted({attempt(finish, client, b"") for client in clients}))
+
+
+COMMANDS = (serve, mtu, pairs, spread, tasks, each, hold)
+{command.__name__: command for command in COMMANDS}[sys.argv[1]](*sys.argv[2:])

@@ -88,6 +88,31 @@ class AcrossSitesIT extends CloudClusterContract {
         }
     }
 
+    @Test
+    void aLargeServiceIsReachedThoughNodesKnowSubsets() throws Exception {
+        new SubsetChecks(this).check();
+    }
+
+    @Test
+    void aLargeServiceIsReachedOnAnEncryptedNetwork() throws Exception {
+        ok("network", "create", "--opt", "encrypted", "safe");
+        moveProbes("sky_pairs", "safe");
+        new SubsetChecks(this).check();
+        moveProbes("safe", "sky_pairs");
+        Operator.eventually(
+                "it is removed", () -> belt("docker", "network", "rm", "safe").code() == 0);
+    }
+
+    private void moveProbes(String from, String to) {
+        ok(
+                "docker",
+                "service",
+                "update",
+                "--network-rm=" + from,
+                "--network-add=name=" + to + ",alias=probe",
+                "sky_probe");
+    }
+
     /// The server's link, less WireGuard and VXLAN.
     @Test
     void tasksHaveTheMtuOfTheNarrowestWay() {

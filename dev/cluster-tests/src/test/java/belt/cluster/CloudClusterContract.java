@@ -286,14 +286,14 @@ abstract class CloudClusterContract extends SharedCluster {
 
     /// Runs `probe.py` in a node's task.
     String probe(String node, String arguments) {
-        String task = "$(sudo docker ps -q -f name=sky_probe)";
         Operator.Result said =
-                belt(
-                        "ssh",
-                        node,
-                        "--",
-                        "sudo docker exec " + task + " /usr/bin/python3 /probe.py " + arguments);
+                belt("ssh", node, "--", inProbe("/usr/bin/python3 /probe.py " + arguments));
         return (said.out() + said.err()).strip();
+    }
+
+    /// What runs a command in the probe of a node.
+    static String inProbe(String command) {
+        return "sudo docker exec $(sudo docker ps -q -f name=sky_probe) " + command;
     }
 
     private String fromOutside(String protocol, String node, String bytes) {
