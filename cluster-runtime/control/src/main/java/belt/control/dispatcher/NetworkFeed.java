@@ -152,6 +152,7 @@ final class NetworkFeed implements EndpointFeed.Networks {
 
     /// @return whether a service that has endpoints is large no more
     private boolean review(View view) {
+        services.reviewPorts(view);
         endpoints.balance(view, false);
         return large.removeShrunk(view, endpoints::sizeInPartial).stream()
                 .anyMatch(service -> endpoints.sizeInPartial(service) > 0);
@@ -192,10 +193,10 @@ final class NetworkFeed implements EndpointFeed.Networks {
                 endpoints.remove(new EndpointKey(each.network(), known.id().value()));
             }
         }
-        Task withPorts = hasOpenPorts(after) ? after : before;
-        if (withPorts != null && hasOpenPorts(withPorts)) {
-            view.service(withPorts.serviceId())
-                    .ifPresent(service -> services.portsChanged(service, view));
+        if (after != null && hasOpenPorts(after)) {
+            services.portsChanged(after.serviceId());
+        } else if (before != null && hasOpenPorts(before)) {
+            services.portsChanged(before.serviceId());
         }
     }
 

@@ -7,8 +7,10 @@ import belt.model.Service;
 import belt.model.ServiceId;
 import belt.store.View;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Tells nodes of the names and virtual addresses of services, and of their published ports. Used only by the
@@ -19,6 +21,8 @@ final class ServiceFeed {
     // the state already sent, which is compared with the current one
     private final Map<ServiceId, List<NetworkService>> services = new HashMap<>();
     private final Map<ServiceId, List<MeshPort>> ports = new HashMap<>();
+
+    private final Set<ServiceId> changedPorts = new HashSet<>();
 
     ServiceFeed(Audience audience) {
         this.audience = audience;
@@ -31,7 +35,7 @@ final class ServiceFeed {
 
     void changed(Service service, View view) {
         put(service.id(), EndpointFacts.of(service, view));
-        portsChanged(service, view);
+        putPorts(service.id(), EndpointFacts.ports(service, view));
     }
 
     void removed(ServiceId service) {
@@ -39,8 +43,17 @@ final class ServiceFeed {
         putPorts(service, List.of());
     }
 
-    void portsChanged(Service service, View view) {
-        putPorts(service.id(), EndpointFacts.ports(service, view));
+    /// One of the service's tasks has opened or closed a port on its node.
+    void portsChanged(ServiceId service) {
+        changedPorts.add(service);
+    }
+
+    /// Once for all changed tasks: it reads all tasks of their services.
+    void reviewPorts(View view) {
+        for (ServiceId id : changedPorts) {
+            view.service(id).ifPresent(service -> putPorts(id, EndpointFacts.ports(service, view)));
+        }
+        changedPorts.clear();
     }
 
     /// Tells a node of all services on a network.

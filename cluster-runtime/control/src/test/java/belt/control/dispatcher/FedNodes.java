@@ -151,6 +151,15 @@ abstract class FedNodes {
         queued.clear();
     }
 
+    /// A turn for every few changes, as under load.
+    void turns(int changes) {
+        List<Change> all = java.util.Objects.requireNonNull(watch.poll());
+        for (int from = 0; from < all.size(); from += changes) {
+            feed.observe(all.subList(from, Math.min(all.size(), from + changes)));
+            turn();
+        }
+    }
+
     /// A turn in which the queue sends nothing.
     void publish() {
         List<Change> changes = watch.poll();

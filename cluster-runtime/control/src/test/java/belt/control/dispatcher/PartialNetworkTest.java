@@ -236,6 +236,41 @@ class PartialNetworkTest extends FedNodes {
                 .containsExactly(before.id());
     }
 
+    /// If every node were told, each change of a task would be sent 300 times.
+    @Test
+    void costsFollowTheTasksWhileHostsComeAndGo() {
+        int tasks = 250; // what the subnets hold
+        for (int i = nodes.size(); i < 150; i++) {
+            add(withNetworks(Specs.node("n" + i)));
+        }
+        turn();
+        List<NodeId> third = told.keySet().stream().skip(50).limit(50).toList();
+        ServiceId web = create(service("web", tasks, 8080, "front"));
+        var costs = new LinkedHashMap<String, Integer>();
+
+        costs.put("start", cost());
+        assertThat(cluster.running(web)).hasSize(tasks);
+        third.forEach(cluster::down);
+        costs.put("a third is down", cost());
+        third.forEach(cluster::up);
+        costs.put("it is back", cost());
+        cluster.scale(web, 50);
+        costs.put("scaled down", cost());
+        cluster.scale(web, tasks);
+        costs.put("scaled up", cost());
+        cluster.remove(web);
+        costs.put("removal", cost());
+
+        assertThat(costs).allSatisfy((_, sent) -> assertThat(sent).isLessThan(tasks * 30));
+    }
+
+    private int cost() {
+        told.values().forEach(each -> each.things = 0);
+        cluster.settle();
+        turns(20);
+        return told.values().stream().mapToInt(each -> each.things).sum();
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void whateverHappensEveryNodeHasTasksThatCanAnswerIt(long seed) {
