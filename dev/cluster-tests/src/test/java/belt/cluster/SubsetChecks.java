@@ -34,7 +34,7 @@ final class SubsetChecks {
         everyTaskIsReached(addresses);
         everyTaskIsReached(names());
         cluster.ok("doctor");
-        cluster.ok("net", "explain", "9000", "--from", CloudClusterContract.WORKER);
+        explainFollowsTheSubset();
         connectionsOutlastTheLeader(addresses);
 
         cluster.ok("service", "update", "--label-rm", "belt.subset", SERVICE);
@@ -75,6 +75,14 @@ final class SubsetChecks {
             answered.addAll(List.of(tasks.split(" ")));
         }
         assertThat(nodes).allMatch(node -> Collections.frequency(answered, node) == SUBSET);
+    }
+
+    private void explainFollowsTheSubset() {
+        assertThat(
+                        cluster.ok("net", "explain", "9000", "--from", CloudClusterContract.WORKER)
+                                .lines())
+                .filteredOn(line -> line.endsWith("accepts connections"))
+                .hasSize(SUBSET);
     }
 
     /// At the first attempt.

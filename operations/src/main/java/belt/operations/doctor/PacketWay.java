@@ -35,6 +35,19 @@ record PacketWay(
         Question {
             networks = List.copyOf(networks);
         }
+
+        /// The network on which the packet leaves its first node.
+        Optional<OnNetwork> network(ServiceForwarding here) {
+            return here.networks().stream()
+                    .filter(each -> each.ingress() == !port.isEmpty())
+                    .filter(each -> networks.isEmpty() || networks.contains(each.id()))
+                    .findFirst();
+        }
+
+        /// The ids of the tasks to which that node sends it.
+        List<String> targets(ServiceForwarding here) {
+            return network(here).stream().flatMap(PacketWay::serving).map(Endpoint::task).toList();
+        }
     }
 
     /// @param task its name: `web.1`
@@ -99,8 +112,7 @@ record PacketWay(
                                 + " of "
                                 + question.service(),
                         rules(port)));
-        Optional<OnNetwork> ingress =
-                here.networks().stream().filter(OnNetwork::ingress).findFirst();
+        Optional<OnNetwork> ingress = question.network(here);
         ingress.ifPresent(network -> hops.add(network(network)));
         hops.add(balanced(port.targets()));
         ingress.ifPresent(network -> hops.addAll(toTasks(network)));
@@ -149,13 +161,7 @@ record PacketWay(
 
     private List<Hop> fromContainer(ServiceForwarding here) {
         String from = question.from();
-        Optional<OnNetwork> shared =
-                here.networks().stream()
-                        .filter(each -> !each.ingress())
-                        .filter(each ->
-                                question.networks().isEmpty()
-                                        || question.networks().contains(each.id()))
-                        .findFirst();
+        Optional<OnNetwork> shared = question.network(here);
         if (shared.isEmpty()) {
             String what =
                     question.networks().isEmpty()

@@ -1,6 +1,5 @@
 package belt.operations.doctor;
 
-import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.client.ServiceForwarding;
 import belt.client.ServiceForwarding.OnNetwork;
@@ -109,13 +108,16 @@ public final class WayFinder {
 
     /// Running tasks by id; of a large service some.
     private Map<String, Place> tasks(ServiceSummary service) {
-        ClusterClient client = manager.client();
+        var running = Map.of("desired-state", List.of("running"));
+        return places(service, manager.client().tasks(service, running).tasks());
+    }
+
+    private Map<String, Place> places(ServiceSummary service, List<TaskSummary> all) {
         var names = new HashMap<String, String>();
-        client.nodes().forEach(each -> names.put(each.id(), each.hostname()));
+        manager.client().nodes().forEach(each -> names.put(each.id(), each.hostname()));
 
         var tasks = new LinkedHashMap<String, Place>();
-        for (TaskSummary task :
-                client.tasks(service, Map.of("desired-state", List.of("running"))).tasks()) {
+        for (TaskSummary task : all) {
             String node = names.getOrDefault(task.nodeId(), task.nodeId());
             if (task.running()) {
                 String which = task.slot() == 0 ? node : Long.toString(task.slot());
@@ -125,12 +127,39 @@ public final class WayFinder {
         return tasks;
     }
 
-    private Way follow(Question question, ServiceSummary service, Map<String, Place> tasks)
+    /// The tasks to follow. Of many, the first node may know only a subset.
+    private Map<String, Place> choose(
+            Question question, ServiceSummary service, Map<String, Place> tasks)
             throws InterruptedException {
+        if (tasks.size() <= MAX_TASKS && !service.isLarge()) {
+            return tasks;
+        }
+        List<Machine> first =
+                clusterContext.cluster().inventory().machines().stream()
+                        .filter(each -> each.name().equals(question.from()))
+                        .toList();
+        List<String> targets =
+                first.isEmpty()
+                        ? List.of()
+                        : forwarding(first, service, question.port()).values().stream()
+                                .flatMap(each -> question.targets(each).stream())
+                                .toList();
         var some = new LinkedHashMap<String, Place>();
         tasks.entrySet().stream()
                 .limit(MAX_TASKS)
                 .forEach(each -> some.put(each.getKey(), each.getValue()));
+        if (targets.isEmpty() || targets.containsAll(some.keySet())) {
+            return some;
+        }
+        List<String> ids = targets.stream().limit(MAX_TASKS).toList();
+        return places(
+                service,
+                manager.client().tasks(Map.of("service", List.of(service.id()), "id", ids)));
+    }
+
+    private Way follow(Question question, ServiceSummary service, Map<String, Place> tasks)
+            throws InterruptedException {
+        Map<String, Place> some = choose(question, service, tasks);
         List<String> names =
                 Stream.concat(Stream.of(question.from()), some.values().stream().map(Place::node))
                         .distinct()

@@ -123,6 +123,15 @@ class PacketWayTest {
     }
 
     @Test
+    void aPacketsTargetsAreThoseThatItsFirstNodeUses() {
+        assertThat(PORT.targets(forwarding(1))).containsExactly("t1", "t2", "t3");
+        assertThat(new Question("web", "", "node1", List.of("back")).targets(forwarding(1)))
+                .isEmpty();
+        serving = false;
+        assertThat(NAME.targets(forwarding(1))).isEmpty();
+    }
+
+    @Test
     void aPathThatLosesPacketsIsExplainedAsByDoctor() {
         answers.noFramesTo(3);
         Hop broken = broken(PORT);
