@@ -424,7 +424,7 @@ public sealed interface Message {
                     List.of());
         }
 
-        /// The same update with its {@link #servingChanges} among the {@link #endpoints}.
+        /// The same update with its {@link #servingChanges} among the {@link #endpoints}; withdrawals are left out.
         ///
         /// @param known what the node has before it
         public NetworkUpdate inFull(Function<EndpointKey, Optional<Endpoint>> known) {
@@ -433,9 +433,12 @@ public sealed interface Message {
             }
             var all = new ArrayList<>(endpoints);
             for (ServingChange change : servingChanges) {
-                for (String id : change.ids()) {
-                    known.apply(new EndpointKey(change.network(), id))
-                            .ifPresent(each -> all.add(each.withServing(change.serving())));
+                if (change.to() != ServingChange.To.WITHDRAWN) {
+                    boolean serving = change.to() == ServingChange.To.SERVING;
+                    change.keys()
+                            .forEach(key ->
+                                    known.apply(key)
+                                            .ifPresent(each -> all.add(each.withServing(serving))));
                 }
             }
             return new NetworkUpdate(
@@ -451,6 +454,40 @@ public sealed interface Message {
                     removedPorts,
                     gateways,
                     removedGateways);
+        }
+
+        public static NetworkUpdate nothing(long revision) {
+            return new NetworkUpdate(
+                    false, revision, List.of(), List.of(), List.of(), List.of(), List.of(),
+                    List.of(), List.of(), List.of(), List.of(), List.of());
+        }
+
+        /// With more changes of endpoints and gateways.
+        public NetworkUpdate plus(
+                List<Endpoint> moreEndpoints,
+                List<EndpointKey> goneEndpoints,
+                List<Gateway> moreGateways,
+                List<Long> goneGateways) {
+            return new NetworkUpdate(
+                    full,
+                    revision,
+                    networks,
+                    removedNetworks,
+                    both(endpoints, moreEndpoints),
+                    both(removedEndpoints, goneEndpoints),
+                    services,
+                    removedServices,
+                    ports,
+                    removedPorts,
+                    both(gateways, moreGateways),
+                    both(removedGateways, goneGateways),
+                    servingChanges);
+        }
+
+        private static <T> List<T> both(List<T> first, List<T> second) {
+            var all = new ArrayList<>(first);
+            all.addAll(second);
+            return all;
         }
 
         public NetworkUpdate withNetworks(List<NetworkDelivery> other) {
@@ -489,9 +526,20 @@ public sealed interface Message {
     }
 
     /// Endpoints that begin or cease to take new connections.
-    record ServingChange(String network, boolean serving, List<String> ids) {
+    record ServingChange(String network, To to, List<String> ids) {
+        public enum To {
+            SERVING,
+            RESTING,
+            /// They still exist, but the node hears no more of them.
+            WITHDRAWN
+        }
+
         public ServingChange {
             ids = List.copyOf(ids);
+        }
+
+        public List<EndpointKey> keys() {
+            return ids.stream().map(id -> new EndpointKey(network, id)).toList();
         }
     }
 

@@ -28,6 +28,7 @@ public record ServiceForwarding(List<Port> ports, List<OnNetwork> networks) {
         }
     }
 
+    /// @param partial whether the node knows only subsets of the large services there
     /// @param vni its VXLAN identifier
     /// @param port the UDP port of its frames
     /// @param faults what is wrong with the network as a whole
@@ -37,6 +38,7 @@ public record ServiceForwarding(List<Port> ports, List<OnNetwork> networks) {
             String id,
             String name,
             boolean ingress,
+            boolean partial,
             long vni,
             long port,
             List<Difference> faults,
@@ -96,6 +98,7 @@ public record ServiceForwarding(List<Port> ports, List<OnNetwork> networks) {
                 network.text("ID"),
                 network.text("Name"),
                 network.flag("Ingress"),
+                network.flag("Partial"),
                 network.number("VNI"),
                 network.number("Port"),
                 network.objects("Faults").stream().map(Difference::of).toList(),

@@ -81,6 +81,7 @@ final class SubsetChecks {
         assertThat(
                         cluster.ok("net", "explain", "9000", "--from", CloudClusterContract.WORKER)
                                 .lines())
+                .anyMatch(line -> line.contains("3 of 5 tasks, this node's subset"))
                 .filteredOn(line -> line.endsWith("accepts connections"))
                 .hasSize(SUBSET);
     }

@@ -81,6 +81,9 @@ public record Options(
         if (draft.managers != 1 && draft.managers != 3) {
             throw new IllegalArgumentException("--managers is " + draft.managers + ", not 1 or 3");
         }
+        if (draft.agents == 0 || draft.tasks == 0) {
+            throw new IllegalArgumentException("--agents and --tasks must be at least 1");
+        }
         if (draft.rounds == 0 && draft.mode != Mode.DEPLOY && draft.mode != Mode.UPDATE) {
             throw new IllegalArgumentException(
                     "--rounds is 0, and only a deployment has a cold round that can count instead");

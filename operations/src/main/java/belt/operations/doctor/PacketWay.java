@@ -17,11 +17,13 @@ import java.util.stream.Stream;
 /// The way of a packet to a service's tasks, from what nodes said. Pure functions.
 ///
 /// @param question what is asked
+/// @param running how many tasks the service has
 /// @param tasks the tasks to follow, by id
 /// @param nodes what each node said about the service, by name; those that were silent are missing
 /// @param diagnosis of these nodes and the paths between them
 record PacketWay(
         Question question,
+        long running,
         Map<String, Place> tasks,
         Map<String, ServiceForwarding> nodes,
         Diagnosis diagnosis) {
@@ -114,7 +116,7 @@ record PacketWay(
                         rules(port)));
         Optional<OnNetwork> ingress = question.network(here);
         ingress.ifPresent(network -> hops.add(network(network)));
-        hops.add(balanced(port.targets()));
+        hops.add(balanced(port.targets(), ingress.filter(OnNetwork::partial).isPresent()));
         ingress.ifPresent(network -> hops.addAll(toTasks(network)));
         List<String> known =
                 ingress.stream()
@@ -179,7 +181,7 @@ record PacketWay(
         var hops = new ArrayList<Hop>();
         hops.add(network(network));
         if (network.virtuals().isEmpty()) {
-            hops.add(balanced(serving(network).map(Endpoint::address).toList()));
+            hops.add(balanced(serving(network).map(Endpoint::address).toList(), network.partial()));
         } else {
             Virtual virtual = network.virtuals().getFirst();
             Optional<Finding> problem =
@@ -200,7 +202,7 @@ record PacketWay(
                             from,
                             question.service() + " is " + virtual.address() + ", a virtual address",
                             problem));
-            hops.add(balanced(virtual.targets()));
+            hops.add(balanced(virtual.targets(), network.partial()));
         }
         hops.addAll(toTasks(network));
         return hops;
@@ -226,20 +228,21 @@ record PacketWay(
         return node + ", " + fault.where() + ": " + fault.what();
     }
 
-    private Hop balanced(List<String> targets) {
+    private Hop balanced(List<String> targets, boolean partial) {
         String from = question.from();
         if (targets.isEmpty()) {
             String what = "no task of " + question.service() + " accepts connections";
             return new Hop(from, what, finding(Cause.NO_TASK, from, what));
         }
         String some = String.join(", ", targets.stream().limit(3).toList());
+        String count =
+                partial && targets.size() < running
+                        ? "%d of %d tasks, this node's subset (label belt.subset)"
+                                .formatted(targets.size(), running)
+                        : Words.count(targets.size(), "task");
         return new Hop(
                 from,
-                "distributed over "
-                        + Words.count(targets.size(), "task")
-                        + ": "
-                        + some
-                        + (targets.size() > 3 ? ", …" : ""),
+                "distributed over " + count + ": " + some + (targets.size() > 3 ? ", …" : ""),
                 null);
     }
 

@@ -178,14 +178,15 @@ public final class WayFinder {
                 Stream.concat(all.stream().filter(each -> names.contains(each.name())), client)
                         .toList();
         Diagnosis diagnosis = new Examination(clusterContext, apis).runInTurn(machines);
+        long running = service.isLarge() ? service.running() : tasks.size();
         var way =
                 new PacketWay(
-                        question, some, forwarding(machines, service, question.port()), diagnosis);
-        return new Way(
-                service.name(),
-                question.port(),
-                way.hops(),
-                (int) (service.isLarge() ? service.running() : tasks.size()) - some.size());
+                        question,
+                        running,
+                        some,
+                        forwarding(machines, service, question.port()),
+                        diagnosis);
+        return new Way(service.name(), question.port(), way.hops(), (int) running - some.size());
     }
 
     private Map<String, ServiceForwarding> forwarding(

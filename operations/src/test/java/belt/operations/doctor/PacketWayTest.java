@@ -27,6 +27,7 @@ class PacketWayTest {
     private final Map<String, String> changed = new HashMap<>();
     private final List<Difference> faults = new ArrayList<>();
     private boolean serving = true;
+    private long running = 3;
 
     /// @param what `port`, `virtual`, `entry 2` for that of node 2, `answer 2`
     private String state(String what, String usual) {
@@ -47,6 +48,7 @@ class PacketWayTest {
                             name,
                             name,
                             ingress,
+                            true,
                             ingress ? 4096 : 4097,
                             4789,
                             node == 1 ? faults : List.of(),
@@ -81,7 +83,7 @@ class PacketWayTest {
             tasks.put("t" + node, new Place("web." + node, "node" + node));
             nodes.put("node" + node, forwarding(node));
         }
-        return new PacketWay(question, tasks, nodes, answers.diagnosis()).hops();
+        return new PacketWay(question, running, tasks, nodes, answers.diagnosis()).hops();
     }
 
     private Hop broken(Question question) {
@@ -120,6 +122,15 @@ class PacketWayTest {
                         "distributed over 3 tasks: 10.0.1.1, 10.0.1.2, 10.0.1.3");
         var elsewhere = new Question("web", "", "node1", List.of("back"));
         assertThat(cause(broken(elsewhere))).isEqualTo(Cause.NO_SHARED_NETWORK);
+    }
+
+    @Test
+    void aSubsetIsCalledOne() {
+        running = 24;
+        for (Question question : List.of(PORT, NAME)) {
+            assertThat(hops(question).get(2).what())
+                    .startsWith("distributed over 3 of 24 tasks, this node's subset");
+        }
     }
 
     @Test

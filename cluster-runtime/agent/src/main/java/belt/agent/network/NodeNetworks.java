@@ -5,7 +5,6 @@ import belt.agent.ingress.IngressForwarder;
 import belt.agent.problem.AgentProblem;
 import belt.agent.timer.Timer;
 import belt.api.Message.Endpoint;
-import belt.api.Message.EndpointKey;
 import belt.api.Message.MeshPort;
 import belt.api.Message.NetworkDelivery;
 import belt.api.Message.NetworkUpdate;
@@ -26,6 +25,7 @@ import belt.overlay.kernel.NetworkNamespaces;
 import belt.overlay.kernel.TaskNetworks;
 import belt.overlay.kernel.TunnelKeys;
 import belt.overlay.lookup.AddressLookups;
+import belt.overlay.lookup.HeldEndpoints;
 import belt.overlay.names.NameIndex;
 import belt.overlay.names.NameServer;
 import belt.overlay.peers.PeerWatch;
@@ -57,6 +57,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeNetworks.class);
     private static final Duration SAVE_DELAY = Duration.ofSeconds(1);
+    private static final Duration EXPIRY_ROUND = Duration.ofSeconds(2);
     private static final Duration LEAVING = Duration.ofSeconds(10);
     private static final Duration PRUNE_RETRY = Duration.ofSeconds(5);
     private static final Duration BETWEEN_PATHS = Duration.ofSeconds(30);
@@ -79,6 +80,8 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final NetworkTable table = new NetworkTable();
+    private final HeldEndpoints held;
+    private final AtomicBoolean expiryPlanned = new AtomicBoolean();
     private final AtomicBoolean savePlanned = new AtomicBoolean();
     private final AtomicBoolean prunePlanned = new AtomicBoolean();
 
@@ -98,7 +101,8 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
         this.tunnelKeys = tunnelKeys;
         this.engine = engine == null ? null : new EngineMirror(engine.networks());
         this.ports = new PublishedPorts(forwarder);
-        this.lookups = new AddressLookups(host, index::has, directory);
+        this.held = new HeldEndpoints(host::address);
+        this.lookups = new AddressLookups(host, this::isTold, directory);
         this.names = new NameServer(index, directory, resolvers, new SplittableRandom());
         this.kernel = new KernelNetworks(host, ports::isOurs, tunnelKeys, new Names());
         this.diagnosis = new NodeDiagnosis(host, kernel);
@@ -109,6 +113,10 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
         peers.start();
         lookups.start();
         planPath();
+    }
+
+    private boolean isTold(String network, String address) {
+        return index.has(network, address) && !held.contains(network, address);
     }
 
     private final class Names implements NetworkNamespaces.Listener {
@@ -135,8 +143,23 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     ///
     /// @return completes when all of it is in force
     public CompletableFuture<Void> apply(NetworkUpdate update) {
-        NetworkUpdate near = withinSite(update.inFull(this::findEndpoint));
-        CompletableFuture<Void> done = take(near.full() ? withLocalPorts(near) : near);
+        lock.lock();
+        try {
+            NetworkUpdate near = withinSite(held.keep(update, table, System.nanoTime()));
+            CompletableFuture<Void> done = take(near.full() ? withLocalPorts(near) : near);
+            plan(update);
+            return done;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void plan(NetworkUpdate update) {
+        if (!held.isEmpty() && expiryPlanned.compareAndSet(false, true)) {
+            timer.after(
+                    EXPIRY_ROUND,
+                    () -> Thread.ofVirtual().name("expire endpoints").start(this::expire));
+        }
         if (savePlanned.compareAndSet(false, true)) {
             timer.after(
                     SAVE_DELAY, () -> Thread.ofVirtual().name("save networks").start(this::save));
@@ -144,13 +167,16 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
         if (update.full() || !update.removedNetworks().isEmpty()) {
             planPrune(Duration.ZERO);
         }
-        return done;
     }
 
-    private Optional<Endpoint> findEndpoint(EndpointKey key) {
+    private void expire() {
         lock.lock();
         try {
-            return table.endpoint(key);
+            expiryPlanned.set(false);
+            Optional<NetworkUpdate> expired = held.expire(table, System.nanoTime());
+            expired.ifPresent(this::take);
+            lookups.review();
+            plan(expired.orElse(NetworkUpdate.nothing(0)));
         } finally {
             lock.unlock();
         }
@@ -166,25 +192,15 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
     }
 
     private boolean severalSites(NetworkUpdate update) {
-        lock.lock();
-        try {
-            return (update.full() ? update.networks() : table.networks())
-                    .stream().anyMatch(NetworkDelivery::severalSites);
-        } finally {
-            lock.unlock();
-        }
+        return (update.full() ? update.networks() : table.networks())
+                .stream().anyMatch(NetworkDelivery::severalSites);
     }
 
     /// The leader does not know this node's host-mode ports.
     private NetworkUpdate withLocalPorts(NetworkUpdate u) {
-        lock.lock();
-        try {
-            var all = new ArrayList<>(u.ports());
-            all.addAll(PublishedPorts.locals(table));
-            return u.withPorts(all);
-        } finally {
-            lock.unlock();
-        }
+        var all = new ArrayList<>(u.ports());
+        all.addAll(PublishedPorts.locals(table));
+        return u.withPorts(all);
     }
 
     private CompletableFuture<Void> take(NetworkUpdate update) {
@@ -201,9 +217,7 @@ public final class NodeNetworks implements ContainerNetworks, StandaloneNetworks
                             .filter(NetworkDelivery::partial)
                             .map(NetworkDelivery::network)
                             .toList();
-            boolean withdraws = update.full() || !update.removedEndpoints().isEmpty();
-            return kernel.apply(overlays(update))
-                    .thenRun(() -> lookups.applied(partial, withdraws));
+            return kernel.apply(overlays(update)).thenRun(() -> lookups.applied(partial));
         } finally {
             lock.unlock();
         }

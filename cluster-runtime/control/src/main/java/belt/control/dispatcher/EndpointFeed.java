@@ -327,6 +327,14 @@ final class EndpointFeed {
         }
 
         @Override
+        public void withdraw(long node, EndpointKey key) {
+            Session session = audience.find(node);
+            if (session != null) {
+                audience.inTurn(session).withdraw(key);
+            }
+        }
+
+        @Override
         public void pair(long node, long other) {
             Session session = audience.find(node);
             if (session != null && ingress) {

@@ -30,6 +30,9 @@ final class PartialNetwork {
         /// Of an endpoint that the node has, only {@link Endpoint#serving} has changed.
         void serving(long node, Endpoint endpoint);
 
+        /// The node is to hear no more of an endpoint that still exists.
+        void withdraw(long node, EndpointKey key);
+
         /// {@link #isPair} has changed, or may have.
         void pair(long node, long other);
     }
@@ -205,7 +208,13 @@ final class PartialNetwork {
         boolean paired = isPair(node, host);
         boolean used = uses(node, host, service);
         for (Endpoint each : service.on(host)) {
-            sender.endpoint(node, each.key(), !paired ? null : used ? each : each.resting());
+            if (paired) {
+                sender.endpoint(node, each.key(), used ? each : each.resting());
+            } else if (nodes.contains(host)) {
+                sender.withdraw(node, each.key());
+            } else {
+                sender.endpoint(node, each.key(), null);
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import belt.api.Message.NetworkService;
 import belt.api.Message.NetworkUpdate;
 import belt.api.Message.ServiceKey;
 import belt.api.Message.ServingChange;
+import belt.api.Message.ServingChange.To;
 import belt.api.Message.SitePeer;
 import belt.model.Protocol;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ final class PendingNetworkUpdate {
 
     private Pending<String, NetworkDelivery> networks = new Pending<>();
     private Pending<EndpointKey, Endpoint> endpoints = new Pending<>();
-    private Map<EndpointKey, Boolean> serving = new HashMap<>();
+    private Map<EndpointKey, To> serving = new HashMap<>();
     private Pending<ServiceKey, NetworkService> services = new Pending<>();
     private Pending<PortKey, MeshPort> ports = new Pending<>();
     private final List<MeshPort> removedPorts = new ArrayList<>();
@@ -116,9 +117,19 @@ final class PendingNetworkUpdate {
     /// The same for an endpoint that the node was told of, if only {@link Endpoint#serving} has changed.
     void serving(Endpoint endpoint) {
         if (knowsLookups && !endpoints.values.containsKey(endpoint.key())) {
-            serving.put(endpoint.key(), endpoint.serving());
+            serving.put(endpoint.key(), endpoint.serving() ? To.SERVING : To.RESTING);
         } else {
             endpoint(endpoint.key(), endpoint);
+        }
+    }
+
+    /// The node is to hear no more of an endpoint that still exists.
+    void withdraw(EndpointKey key) {
+        if (knowsLookups) {
+            endpoints.values.remove(key);
+            serving.put(key, To.WITHDRAWN);
+        } else {
+            endpoint(key, null);
         }
     }
 
@@ -182,15 +193,14 @@ final class PendingNetworkUpdate {
     }
 
     private List<ServingChange> servingChanges() {
-        var begun = new HashMap<String, List<String>>();
-        var ceased = new HashMap<String, List<String>>();
-        serving.forEach((key, serves) ->
-                (serves ? begun : ceased)
-                        .computeIfAbsent(key.network(), _ -> new ArrayList<>())
+        record Kind(String network, To to) {}
+        var ids = new HashMap<Kind, List<String>>();
+        serving.forEach((key, to) ->
+                ids.computeIfAbsent(new Kind(key.network(), to), _ -> new ArrayList<>())
                         .add(key.id()));
         var changes = new ArrayList<ServingChange>();
-        begun.forEach((network, ids) -> changes.add(new ServingChange(network, true, ids)));
-        ceased.forEach((network, ids) -> changes.add(new ServingChange(network, false, ids)));
+        ids.forEach(
+                (kind, some) -> changes.add(new ServingChange(kind.network(), kind.to(), some)));
         return changes;
     }
 }

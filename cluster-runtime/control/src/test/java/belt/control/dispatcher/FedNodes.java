@@ -25,6 +25,7 @@ import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.TaskSpec;
+import belt.overlay.lookup.HeldEndpoints;
 import belt.overlay.table.NetworkTable;
 import belt.store.Action;
 import belt.store.Change;
@@ -52,10 +53,11 @@ abstract class FedNodes {
     final Map<NodeId, Told> told = new LinkedHashMap<>();
     private Watch watch;
 
-    /// A node that applies the updates that it receives.
+    /// A node that applies the updates that it receives, as it is some time later.
     static final class Told implements NodeLink {
         final NodeId id;
         final NetworkTable table = new NetworkTable();
+        final HeldEndpoints held = new HeldEndpoints(() -> "");
         int things;
 
         Told(NodeId id) {
@@ -74,8 +76,10 @@ abstract class FedNodes {
 
         @Override
         public void send(Message message) {
-            var update = ((NetworkUpdate) message).inFull(table::endpoint);
-            table.apply(update);
+            var update = (NetworkUpdate) message;
+            table.apply(held.keep(update, table, 0));
+            held.expire(table, HeldEndpoints.TIME.toNanos()).ifPresent(table::apply);
+            update.servingChanges().forEach(each -> things += each.ids().size());
             things += update.endpoints().size() + update.services().size() + update.ports().size();
         }
 

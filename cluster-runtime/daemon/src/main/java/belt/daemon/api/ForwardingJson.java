@@ -39,6 +39,7 @@ record ForwardingJson(ServiceForwarding forwarding, Map<String, TaskKnock.Answer
             o.text("ID", network.id());
             o.text("Name", network.name());
             o.flag("Ingress", network.ingress());
+            o.flag("Partial", network.partial());
             o.number("VNI", network.vni());
             o.number("Port", network.port());
             o.array("Faults", network.faults(), ForwardingJson::difference);

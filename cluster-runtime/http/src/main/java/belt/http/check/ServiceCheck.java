@@ -124,7 +124,7 @@ public final class ServiceCheck {
         String text = spec.labels().get(SubsetLabel.NAME);
         if (text != null && SubsetLabel.find(spec.labels()).isEmpty()) {
             throw Rpc.invalidArgument(
-                    "the label %s is \"%s\": give a number of tasks from 1 on, or all"
+                    "the label %s is \"%s\": give a number of tasks from 1 to 999999999, or all"
                             .formatted(SubsetLabel.NAME, text));
         }
     }

@@ -140,6 +140,7 @@ final class ForwardingReader {
                 key.network(),
                 delivery.network().spec().name(),
                 ingress,
+                delivery.partial(),
                 delivery.network().vni(),
                 delivery.network().spec().encrypted() ? Tunnel.PORT : delivery.port(),
                 faults,

@@ -29,6 +29,7 @@ public record ServiceForwarding(List<Port> ports, List<OnNetwork> networks) {
     }
 
     /// @param id the network's
+    /// @param partial whether the node knows only subsets of the large services there
     /// @param vni its VXLAN identifier
     /// @param port the UDP port of its frames
     /// @param faults what is wrong with the network as a whole
@@ -38,6 +39,7 @@ public record ServiceForwarding(List<Port> ports, List<OnNetwork> networks) {
             String id,
             String name,
             boolean ingress,
+            boolean partial,
             int vni,
             int port,
             List<KernelDifference> faults,

@@ -52,7 +52,7 @@ public final class AddressLookups implements AutoCloseable {
     /// @param asked addresses for which tasks wait, and when they may be asked for again
     private record Segment(ArpSocket socket, int bridge, Map<String, Deadline> asked) {}
 
-    /// @param known whether the node knows an address on a network
+    /// @param known whether the leader tells the node of an address on a network
     public AddressLookups(Host host, BiPredicate<String, String> known, Directory directory) {
         this.host = host;
         this.known = known;
@@ -66,14 +66,17 @@ public final class AddressLookups implements AutoCloseable {
     /// An update is in force in the kernel.
     ///
     /// @param partial the networks of which the node knows only a part now
-    /// @param withdraws whether it may have removed endpoints
-    public void applied(List<Network> partial, boolean withdraws) {
+    public void applied(List<Network> partial) {
         networks = List.copyOf(partial);
         if (!partial.isEmpty()) {
             applied.set(true);
-            withdrawn.compareAndSet(false, withdraws);
             followed.release();
         }
+    }
+
+    /// Asks for the other ends of open connections, as far as the node is not told of them.
+    public void review() {
+        withdrawn.set(true);
     }
 
     /// A network's namespace was made, perhaps in place of another.

@@ -68,11 +68,12 @@ class AddressLookupsIT {
     private void apply(NetworkUpdate update) {
         index.apply(update);
         cluster.networks.getFirst().apply(update).join();
-        lookups.applied(PARTIAL, !update.removedEndpoints().isEmpty());
+        lookups.applied(PARTIAL);
     }
 
     private void withdraw() {
         apply(Tables.endpoints(List.of(), FAR.stream().map(Endpoint::key).toList()));
+        lookups.review();
     }
 
     @Test
