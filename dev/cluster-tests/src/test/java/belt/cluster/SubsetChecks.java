@@ -26,15 +26,16 @@ final class SubsetChecks {
 
     /// Leaves the service as it was.
     void check() throws IOException, InterruptedException {
-        cluster.everyPairSays("before");
+        eachNodeLists(nodes.size());
         String addresses = cluster.probe(CloudClusterContract.WORKER, "tasks");
 
         connectionsOutlastTheChange();
         eachTaskIsBehindAsManyPublishedPorts();
-        everyTaskIsReached(addresses);
-        everyTaskIsReached(names());
         cluster.ok("doctor");
         explainFollowsTheSubset();
+        // late, since nodes hold what is withdrawn for a while
+        everyTaskIsReached(addresses);
+        everyTaskIsReached(names());
         connectionsOutlastTheLeader(addresses);
 
         cluster.ok("service", "update", "--label-rm", "belt.subset", SERVICE);
@@ -51,16 +52,20 @@ final class SubsetChecks {
         outside.awaitErr(OPEN);
 
         cluster.ok("service", "update", "--label-add", "belt.subset=1", SERVICE);
-        for (String node : nodes) {
-            Operator.becomes(
-                    "the tasks that " + node + " lists",
-                    () -> cluster.probe(node, "tasks").split(" ").length,
-                    SUBSET);
-        }
+        eachNodeLists(SUBSET);
 
         cluster.operator.file("go", "");
         assertThat(outside.end().out().strip()).as("through a published port").isEqualTo(all);
         assertThat(release(inside)).as("through a virtual address").isEqualTo(all);
+    }
+
+    private void eachNodeLists(int tasks) throws InterruptedException {
+        for (String node : nodes) {
+            Operator.becomes(
+                    "the tasks that " + node + " lists",
+                    () -> cluster.probe(node, "tasks").split(" ").length,
+                    tasks);
+        }
     }
 
     private void eachTaskIsBehindAsManyPublishedPorts() {
