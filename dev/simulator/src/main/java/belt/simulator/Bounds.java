@@ -53,12 +53,16 @@ final class Bounds {
     private boolean held = true;
 
     /// Of the medians.
-    void deployment(Size size, List<Deployment> rounds) {
+    void costs(List<Deployment> rounds) {
         bound("leader CPU, ms per task", cpu(rounds), CPU_MILLIS);
         bound(
                 "log bytes per task and manager",
                 median(rounds, each -> each.start().perTask().logBytes()),
                 LOG_BYTES);
+    }
+
+    /// The aims and the peer's figures are those of deployments without networks.
+    void times(Size size, List<Deployment> rounds) {
         Double seconds = SECONDS.get(size);
         if (seconds != null) {
             aim("all RUNNING, s", median(rounds, each -> each.start().seconds()), seconds);

@@ -127,9 +127,11 @@ public final class Simulator {
                 options.rounds() == 0
                         ? cold
                         : deploy(deployments, "warm", options.tasks(), options.rounds());
-        bounds.deployment(
-                new Bounds.Size(options.managers(), options.agents(), options.tasks()), rounds);
-        if (options.networks() && options.rounds() > 0) {
+        bounds.costs(rounds);
+        if (!options.networks()) {
+            bounds.times(
+                    new Bounds.Size(options.managers(), options.agents(), options.tasks()), rounds);
+        } else if (options.rounds() > 0) {
             bounds.networks(plain.reversed().subList(0, options.rounds()), rounds);
         }
         if (options.mode() == Options.Mode.SCALING) {
