@@ -27,6 +27,7 @@ class ArchitectureTest extends ArchitectureContract {
                             "belt.operations..",
                             List.of(
                                     "belt.client..",
+                                    "belt.model..",
                                     "belt.provision..",
                                     "belt.templates..",
                                     "belt.provider",
@@ -38,6 +39,7 @@ class ArchitectureTest extends ArchitectureContract {
                             List.of(
                                     "belt.operations..",
                                     "belt.client..",
+                                    "belt.model..",
                                     "belt.gateway..",
                                     "belt.provision..",
                                     "belt.playbooks..",
@@ -95,7 +97,7 @@ class ArchitectureTest extends ArchitectureContract {
                                     "belt.templates..")),
                     Map.entry("belt.gateway..", List.of("belt.http..", "belt.client..")),
                     Map.entry("belt.templates..", List.of("io.pebbletemplates..")),
-                    Map.entry("belt.client..", List.of()));
+                    Map.entry("belt.client..", List.of("belt.model..")));
 
     @Override
     protected Map<String, List<String>> mayImport() {
@@ -154,6 +156,7 @@ class ArchitectureTest extends ArchitectureContract {
                     "rootPem",
                     "hasContent",
                     "claims",
+                    "reportedVolumes",
                     "findVolume",
                     "containersWith",
                     "backup",

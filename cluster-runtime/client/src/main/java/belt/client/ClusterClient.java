@@ -13,6 +13,8 @@ import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.core.Secret;
 import belt.core.image.ClusterImage;
+import belt.model.ClaimChange;
+import belt.model.NodeVolumes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
@@ -725,7 +727,37 @@ public final class ClusterClient implements AutoCloseable {
         JsonObject body = JsonObject.empty().put(node.id(), "NodeID").put(moving, "Moving");
         long version =
                 object(wire.ask("PUT", claimPath(seen), body.bytes()).body()).number("Version");
-        return new ClaimSummary(seen.volume(), version, node.id(), node.hostname(), moving);
+        return new ClaimSummary(
+                seen.volume(),
+                version,
+                node.id(),
+                node.hostname(),
+                moving,
+                seen.identity(),
+                seen.adopting());
+    }
+
+    /// Changes claims in one transaction.
+    ///
+    /// @return the new version of all of them
+    /// @throws BeltException.Conflict if one was changed since it was read
+    public long putClaims(List<ClaimChange> changes) {
+        JsonObject body =
+                JsonObject.empty()
+                        .put(changes.stream().map(VolumeDocuments::of).toList(), "Claims");
+        return object(wire.ask("POST", "/belt/v1/claims", body.bytes()).body()).number("Version");
+    }
+
+    /// What each node last reported, by node id. Nothing is known about a node that is missing here.
+    public Map<String, NodeVolumes> reportedVolumes() {
+        try {
+            return list("/belt/v1/node-volumes").stream()
+                    .collect(
+                            Collectors.toMap(
+                                    each -> each.text("NodeID"), VolumeDocuments::volumes));
+        } catch (BeltException.NotFound _) {
+            return Map.of();
+        }
     }
 
     /// What each service uses, measured now.

@@ -5,10 +5,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The label by which a service asks that its tasks stay with their volumes: the volumes' names, separated by commas.
 public final class ClaimLabel {
     public static final String NAME = "belt.claims";
+
+    /// Lists the claimed volumes that a task and its replacement may have open at the same time.
+    public static final String OVERLAP = "belt.claims.overlap";
 
     private static final Pattern SLOT = Pattern.compile("\\{\\{-?\\s*\\.Task\\.Slot\\s*-?}}");
     private static final Pattern SERVICE = Pattern.compile("\\{\\{-?\\s*\\.Service\\.Name\\s*-?}}");
@@ -18,7 +22,15 @@ public final class ClaimLabel {
 
     /// The names as they are written, with templates.
     public static List<String> written(Map<String, String> labels) {
-        String text = labels.get(NAME);
+        return split(labels.get(NAME));
+    }
+
+    /// The names in {@link #OVERLAP}, with templates.
+    public static List<String> overlapping(Map<String, String> labels) {
+        return split(labels.get(OVERLAP));
+    }
+
+    private static List<String> split(@Nullable String text) {
         return text == null
                 ? List.of()
                 : Stream.of(text.split(","))
@@ -38,12 +50,18 @@ public final class ClaimLabel {
 
     /// Whether a task of a service has this volume, in any slot.
     public static boolean names(Map<String, String> labels, String service, String volume) {
-        return written(labels).stream()
-                .map(name ->
-                        Stream.of(SLOT.split(SERVICE.matcher(name).replaceAll(service), -1))
-                                .map(Pattern::quote)
-                                .collect(Collectors.joining("[0-9]+")))
-                .anyMatch(volume::matches);
+        return written(labels).stream().anyMatch(name -> matches(name, service, volume));
+    }
+
+    /// Whether a name with templates yields this volume in any slot.
+    public static boolean matches(String written, String service, String volume) {
+        if (!written.contains("{{")) {
+            return written.equals(volume);
+        }
+        return volume.matches(
+                Stream.of(SLOT.split(SERVICE.matcher(written).replaceAll(service), -1))
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining("[0-9]+")));
     }
 
     /// Whether a name can be claimed: it must not depend on the node or on the single task.

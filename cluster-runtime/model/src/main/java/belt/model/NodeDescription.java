@@ -70,6 +70,9 @@ public record NodeDescription(
     /// The node asks the leader for the tasks of large services that it has not been told of.
     public static final String LOOKUPS = "lookups";
 
+    /// The node reports, verifies, copies and backs up its volumes, and stores resources and volume identities as a manager.
+    public static final String VOLUMES = "volumes";
+
     public NodeDescription {
         features = List.copyOf(features);
         routes = List.copyOf(routes);
@@ -230,6 +233,10 @@ public record NodeDescription(
     /// Whether its beltd keeps claims on volumes.
     public boolean knowsClaims() {
         return features.contains(CLAIMS);
+    }
+
+    public boolean knowsVolumes() {
+        return features.contains(VOLUMES);
     }
 
     public boolean knowsLookups() {

@@ -16,6 +16,7 @@ import belt.model.Role;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.StoredFile;
+import belt.model.StoredResource;
 import belt.model.TaskId;
 import belt.model.TaskState;
 import belt.model.UpdateStatus;
@@ -183,4 +184,9 @@ public sealed interface Action {
     record PutClaim(VolumeClaim claim, long expectedVersion) implements Action {}
 
     record RemoveClaim(String volume, long expectedVersion) implements Action {}
+
+    /// Creates (expected version 0) or replaces a resource. Only to be proposed if {@link View#supportsResources}.
+    record PutResource(StoredResource resource, long expectedVersion) implements Action {}
+
+    record RemoveResource(String kind, String name, long expectedVersion) implements Action {}
 }

@@ -12,6 +12,7 @@ import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.StoredFile;
+import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.TaskStatus;
@@ -107,6 +108,10 @@ final class Applier {
             case Action.PutClaim(var claim, var expected) ->
                     claimVersions(claim.volume(), expected);
             case Action.RemoveClaim(var volume, var expected) -> claimVersions(volume, expected);
+            case Action.PutResource(var resource, var expected) ->
+                    resourceVersions(resource.kind(), resource.name(), expected);
+            case Action.RemoveResource(var kind, var name, var expected) ->
+                    resourceVersions(kind, name, expected);
             case Action.SetNodeRole _,
                     Action.DescribeNode _,
                     Action.SetNodeDown _,
@@ -134,6 +139,13 @@ final class Applier {
 
     private Optional<String> claimVersions(String volume, long expected) {
         return versions("volume " + volume, tables.claim(volume).map(VolumeClaim::meta), expected);
+    }
+
+    private Optional<String> resourceVersions(String kind, String name, long expected) {
+        return versions(
+                kind + " " + name,
+                tables.resources().find(kind, name).map(StoredResource::meta),
+                expected);
     }
 
     private Optional<String> missing(NodeId id) {
@@ -206,6 +218,10 @@ final class Applier {
                     claims.claim(volume, node, at, changes);
             case Action.PutClaim(var claim, _) -> claims.put(claim, at, changes);
             case Action.RemoveClaim(var volume, _) -> claims.remove(volume, changes);
+            case Action.PutResource(var resource, _) ->
+                    tables.resources().put(resource, tables.version, at, changes);
+            case Action.RemoveResource(var kind, var name, _) ->
+                    tables.resources().remove(kind, name, changes);
             case Action.RequireFiles _, Action.RequireNetworks _ -> {}
         }
     }

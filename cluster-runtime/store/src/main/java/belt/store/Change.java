@@ -6,6 +6,7 @@ import belt.model.Network;
 import belt.model.Node;
 import belt.model.Service;
 import belt.model.StoredFile;
+import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.VolumeClaim;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,9 @@ public sealed interface Change {
             implements Change {}
 
     record OfClaim(@Nullable VolumeClaim before, @Nullable VolumeClaim after) implements Change {}
+
+    record OfResource(@Nullable StoredResource before, @Nullable StoredResource after)
+            implements Change {}
 
     record OfTask(@Nullable Task before, @Nullable Task after) implements Change {}
 

@@ -17,7 +17,7 @@ import java.util.List;
 /// are written as records ({@link RecordCodec}). The first byte is the format: newer ones are rejected.
 public final class EntryCodec {
     /// The newest format that this version writes; it reads this and all older ones.
-    public static final int FORMAT = 7;
+    public static final int FORMAT = 8;
 
     /// The format without secrets, configs, networks and rotations. Entries that contain none use it, so that older
     /// managers can read them.
@@ -37,6 +37,9 @@ public final class EntryCodec {
 
     /// The format with it, without claims on volumes.
     private static final int WITHOUT_CLAIMS = 6;
+
+    /// The format with claims, without volume identities and resources.
+    private static final int WITHOUT_RESOURCES = 7;
 
     private static final int RECORD = 0;
     private static final int ASSIGN = 1;
@@ -83,7 +86,9 @@ public final class EntryCodec {
                     !cluster.hasOtherSigner() && cluster.lock() == null
                             ? WITHOUT_FILES
                             : WITHOUT_OPERATORS;
-            case Action.ClaimVolume _, Action.PutClaim _, Action.RemoveClaim _ -> FORMAT;
+            case Action.PutResource _, Action.RemoveResource _ -> FORMAT;
+            case Action.PutClaim(var claim, _) when claim.identity() != null -> FORMAT;
+            case Action.ClaimVolume _, Action.PutClaim _, Action.RemoveClaim _ -> WITHOUT_RESOURCES;
             case Action.RecordChange _ -> WITHOUT_CLAIMS;
             case Action.PutNetwork _,
                     Action.RemoveNetwork _,

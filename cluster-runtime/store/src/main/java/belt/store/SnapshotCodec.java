@@ -17,6 +17,7 @@ import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.StoredFile;
+import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.VolumeClaim;
 import java.io.IOException;
@@ -29,7 +30,7 @@ import java.util.List;
 /// replicated state, in a fixed order: managers with the same state write the same bytes.
 final class SnapshotCodec {
     /// The newest that this version writes; it reads this and all older ones.
-    static final int FORMAT = 7;
+    static final int FORMAT = 8;
 
     /// The format without secrets, configs, networks and rotations. Clusters that have none write it, so that older
     /// managers can read it.
@@ -50,6 +51,9 @@ final class SnapshotCodec {
     /// The format with it, without claims on volumes.
     private static final int WITHOUT_CLAIMS = 6;
 
+    /// The format with claims, without volume identities and resources.
+    private static final int WITHOUT_RESOURCES = 7;
+
     private static final String MAGIC = "BELTSNAP";
     private static final int CLUSTER = 1;
     private static final int NODE = 2;
@@ -62,6 +66,7 @@ final class SnapshotCodec {
     private static final int ATTACHED = 9;
     private static final int CHANGE = 10;
     private static final int CLAIM = 11;
+    private static final int RESOURCE = 12;
     private static final int END = 99;
 
     private static final int CHUNK_BYTES = 32 << 10;
@@ -116,6 +121,7 @@ final class SnapshotCodec {
                 .forEach(file -> put(objects, FILE, file));
         tables.history().forEach(change -> put(objects, CHANGE, change));
         tables.claims().forEach(claim -> put(objects, CLAIM, claim));
+        tables.resources().all().forEach(resource -> put(objects, RESOURCE, resource));
         return target -> {
             for (Tagged each : objects.subList(0, beforeTasks)) {
                 write(out, each.tag(), each.object(), target);
@@ -133,8 +139,11 @@ final class SnapshotCodec {
 
     private static int format(Tables tables) {
         Cluster cluster = tables.cluster();
-        if (!tables.claims().isEmpty()) {
+        if (tables.usesResources()) {
             return FORMAT;
+        }
+        if (!tables.claims().isEmpty()) {
+            return WITHOUT_RESOURCES;
         }
         if (!tables.history().isEmpty()) {
             return WITHOUT_CLAIMS;
@@ -230,6 +239,8 @@ final class SnapshotCodec {
                 case ATTACHED -> tables.put(RecordCodec.of(AttachedContainer.class).read(object));
                 case CHANGE -> tables.add(RecordCodec.of(PastChange.class).read(object));
                 case CLAIM -> tables.put(RecordCodec.of(VolumeClaim.class).read(object));
+                case RESOURCE ->
+                        tables.resources().load(RecordCodec.of(StoredResource.class).read(object));
                 default -> throw new MalformedException("no table has the number " + tag);
             }
         }

@@ -9,11 +9,13 @@ import belt.model.NetworkAttachment;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.PastChange;
+import belt.model.ResourceType;
 import belt.model.Role;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.StoredFile;
+import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskState;
@@ -53,6 +55,7 @@ final class Tables implements View {
     private final StoredTasks tasks = new StoredTasks();
     private final Map<String, JoinTicket> tickets = new LinkedHashMap<>();
     private final Map<String, VolumeClaim> claims = new TreeMap<>();
+    private final StoredResources resources = new StoredResources();
     private final Map<String, StoredFile> files = new LinkedHashMap<>();
     private final Map<String, Network> networks = new LinkedHashMap<>();
     private final Map<String, String> networkNames = new HashMap<>();
@@ -391,6 +394,26 @@ final class Tables implements View {
     @Override
     public Optional<VolumeClaim> claim(String volume) {
         return Optional.ofNullable(claims.get(volume));
+    }
+
+    @Override
+    public boolean usesResources() {
+        return !resources.all().isEmpty()
+                || claims.values().stream().anyMatch(claim -> claim.identity() != null);
+    }
+
+    StoredResources resources() {
+        return resources;
+    }
+
+    @Override
+    public Collection<StoredResource> resources(ResourceType<?> kind) {
+        return resources.of(kind.name());
+    }
+
+    @Override
+    public Optional<StoredResource> resource(ResourceType<?> kind, String name) {
+        return resources.find(kind.name(), name);
     }
 
     @Override

@@ -8,10 +8,12 @@ import belt.model.Network;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.PastChange;
+import belt.model.ResourceType;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.StoredFile;
+import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskState;
@@ -105,6 +107,24 @@ public interface View {
     Collection<VolumeClaim> claims();
 
     Optional<VolumeClaim> claim(String volume);
+
+    /// Sorted by name.
+    Collection<StoredResource> resources(ResourceType<?> kind);
+
+    Optional<StoredResource> resource(ResourceType<?> kind, String name);
+
+    /// The payload of a resource.
+    default <T extends Record> Optional<T> find(ResourceType<T> kind, String name) {
+        return resource(kind, name).map(kind::decode);
+    }
+
+    /// Whether the state contains a resource or a volume identity.
+    boolean usesResources();
+
+    /// Whether every manager can read resources and volume identities in the log.
+    default boolean supportsResources() {
+        return managers().stream().allMatch(node -> node.description().knowsVolumes());
+    }
 
     /// The latest changes that somebody asked for, the oldest first.
     Collection<PastChange> history();

@@ -320,6 +320,8 @@ final class Samples {
 
     static Action.PutClaim claim() {
         return new Action.PutClaim(
-                new VolumeClaim("data", Meta.NEW, new NodeId("n".repeat(25)), "node2", true), 0);
+                new VolumeClaim(
+                        "data", Meta.NEW, new NodeId("n".repeat(25)), "node2", true, null, false),
+                0);
     }
 }

@@ -12,6 +12,7 @@ import belt.client.mirror.LeaseAnswer;
 import belt.core.Bytes;
 import belt.core.Secret;
 import belt.core.image.ClusterImage;
+import belt.model.ClaimChange;
 import belt.operations.state.Access;
 import java.time.Duration;
 import java.util.List;
@@ -191,6 +192,11 @@ public record ApiChanges(ClusterClient client, Access access) {
     /// As {@link ClusterClient#putClaim}.
     public ClaimSummary putClaim(ClaimSummary seen, NodeSummary node, boolean moving) {
         return changing("claim volume " + seen.volume()).putClaim(seen, node, moving);
+    }
+
+    /// As {@link ClusterClient#putClaims}.
+    public long putClaims(List<ClaimChange> changes) {
+        return changing("claim volume " + changes.getFirst().volume()).putClaims(changes);
     }
 
     /// As {@link ClusterClient#moveTasks}.

@@ -5,7 +5,6 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
-import belt.core.ClaimLabel;
 import belt.core.NaturalOrder;
 import belt.core.Nearest;
 import java.util.List;
@@ -26,10 +25,7 @@ public record ClaimedVolume(
         }
         Map<String, NodeSummary> nodes =
                 manager.nodes().stream().collect(Collectors.toMap(NodeSummary::id, node -> node));
-        List<ServiceSummary> claiming =
-                manager.services().stream()
-                        .filter(each -> each.labels().containsKey(ClaimLabel.NAME))
-                        .toList();
+        List<ServiceSummary> claiming = manager.services();
         return claims.stream()
                 .map(claim ->
                         new ClaimedVolume(

@@ -40,6 +40,7 @@ public final class NodeDescriber {
                     NodeDescription.HISTORY,
                     NodeDescription.HTTPS,
                     NodeDescription.CLAIMS,
+                    NodeDescription.VOLUMES,
                     NodeDescription.SITES);
 
     /// All features of this version.
@@ -54,6 +55,7 @@ public final class NodeDescriber {
                     NodeDescription.HISTORY,
                     NodeDescription.HTTPS,
                     NodeDescription.CLAIMS,
+                    NodeDescription.VOLUMES,
                     NodeDescription.SITES,
                     NodeDescription.LOOKUPS);
 

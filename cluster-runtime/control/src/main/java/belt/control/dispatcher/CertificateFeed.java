@@ -90,7 +90,8 @@ final class CertificateFeed {
                         Change.OfFile _,
                         Change.OfNetwork _,
                         Change.OfAttached _,
-                        Change.OfClaim _ -> {}
+                        Change.OfClaim _,
+                        Change.OfResource _ -> {}
             }
         }
     }

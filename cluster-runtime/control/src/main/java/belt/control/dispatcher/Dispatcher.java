@@ -242,7 +242,8 @@ public final class Dispatcher implements AutoCloseable {
                 case Change.OfFile _,
                         Change.OfNetwork _,
                         Change.OfAttached _,
-                        Change.OfClaim _ -> {}
+                        Change.OfClaim _,
+                        Change.OfResource _ -> {}
             }
         }
         if (managersChanged) {

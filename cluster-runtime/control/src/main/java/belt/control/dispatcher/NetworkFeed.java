@@ -127,6 +127,7 @@ final class NetworkFeed implements EndpointFeed.Networks {
                     case Change.OfCluster _,
                             Change.OfFile _,
                             Change.OfClaim _,
+                            Change.OfResource _,
                             Change.OfEverything _ -> {}
                 }
             }

@@ -1,12 +1,14 @@
 package belt.control.ops;
 
 import belt.core.ClaimLabel;
+import belt.model.ClaimChange;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.Service;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.VolumeClaim;
+import belt.model.VolumeIdentity;
 import belt.store.Action;
 import belt.store.Proposer;
 import belt.store.Store;
@@ -26,11 +28,40 @@ public final class ClaimOps {
         this.commit = new Commit(proposer);
     }
 
-    /// @param version the version that the caller saw; 0 for a new claim
-    /// @return the new version
-    /// @throws belt.core.BeltException.Conflict if it was changed in the meantime
-    public long put(VolumeClaim claim, long version) {
-        return committed(new Action.PutClaim(claim, version));
+    /// Changes claims in one transaction.
+    ///
+    /// @return the new version of all of them
+    /// @throws belt.core.BeltException.Conflict if one was changed in the meantime
+    public long put(List<ClaimChange> changes) {
+        return committed(
+                store.read(view ->
+                        changes.stream()
+                                .map(change ->
+                                        new Action.PutClaim(
+                                                changed(view, change), change.version()))
+                                .toArray(Action[]::new)));
+    }
+
+    private static VolumeClaim changed(View view, ClaimChange change) {
+        Node node =
+                view.node(change.node())
+                        .orElseThrow(() -> SwarmTexts.nodeNotFound(change.node().value()));
+        VolumeClaim fresh = VolumeClaim.of(change.volume(), node).withMoving(change.moving());
+        if (change.identity() != null) {
+            for (Node manager : view.managers()) {
+                if (!manager.description().knowsVolumes()) {
+                    throw SwarmTexts.managerTooOld("claim", "volume identities", manager);
+                }
+            }
+            return fresh.withIdentity(change.identity());
+        }
+        return view.claim(change.volume())
+                .filter(before -> !change.adopt() && before.node().equals(node.id()))
+                .map(before -> before.withMoving(change.moving()))
+                .orElseGet(() ->
+                        view.supportsResources()
+                                ? fresh.adoptingAs(VolumeIdentity.create())
+                                : fresh);
     }
 
     /// @throws belt.core.BeltException.Conflict as {@link #put}
@@ -38,9 +69,9 @@ public final class ClaimOps {
         committed(new Action.RemoveClaim(volume, version));
     }
 
-    private long committed(Action action) {
+    private long committed(Action... actions) {
         store.read(ClaimOps::requireManagers);
-        if (commit.of(action) instanceof TxResult.Committed(long version)) {
+        if (commit.of(actions) instanceof TxResult.Committed(long version)) {
             return version;
         }
         throw SwarmTexts.outOfSequence();

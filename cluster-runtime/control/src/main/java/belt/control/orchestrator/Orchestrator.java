@@ -123,6 +123,7 @@ public final class Orchestrator implements ControlLoop {
                         Change.OfNetwork _,
                         Change.OfAttached _,
                         Change.OfClaim _,
+                        Change.OfResource _,
                         Change.OfEverything _ -> {}
             }
         }

@@ -145,6 +145,9 @@ public final class Roles implements AutoCloseable {
                         || view.services().stream().anyMatch(each -> each.spec().hasClaims()))) {
             return tooOld(node, "claims on volumes");
         }
+        if (!node.knowsVolumes() && view.usesResources()) {
+            return tooOld(node, "volume identities");
+        }
         if (cluster == null) {
             return Optional.empty();
         }

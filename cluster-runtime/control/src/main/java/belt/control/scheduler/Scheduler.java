@@ -123,7 +123,7 @@ public final class Scheduler implements ControlLoop {
             switch (change) {
                 case Change.OfTask(var before, var after) -> taskChanged(state, before, after, now);
                 case Change.OfNode(var before, var after) -> nodeChanged(state, before, after);
-                case Change.OfClaim _ -> wakeClaiming(state);
+                case Change.OfClaim _, Change.OfResource _ -> wakeClaiming(state);
                 case Change.OfService _,
                         Change.OfCluster _,
                         Change.OfFile _,

@@ -9,6 +9,7 @@ import belt.control.ops.ClaimOps;
 import belt.control.ops.ServiceOps;
 import belt.core.BeltException;
 import belt.core.ClaimLabel;
+import belt.model.ClaimChange;
 import belt.model.Node;
 import belt.model.NodeFit;
 import belt.model.NodeId;
@@ -137,7 +138,15 @@ class ClaimsTest {
         assertThat(reason(db)).contains("volume data is being moved");
         Node target = other(claim("data"));
         new ClaimOps(cluster.store, cluster.log)
-                .put(VolumeClaim.of("data", target), claim("data").meta().version());
+                .put(
+                        List.of(
+                                new ClaimChange(
+                                        "data",
+                                        claim("data").meta().version(),
+                                        target.id(),
+                                        false,
+                                        null,
+                                        false)));
         assertThat(places(db)).containsExactly(target.id());
     }
 
@@ -150,7 +159,15 @@ class ClaimsTest {
         assertThat(places(db)).containsExactly(held.node());
         assertThatThrownBy(() ->
                         new ClaimOps(cluster.store, cluster.log)
-                                .put(VolumeClaim.of("data", other(held)), held.meta().version()))
+                                .put(
+                                        List.of(
+                                                new ClaimChange(
+                                                        "data",
+                                                        held.meta().version(),
+                                                        other(held).id(),
+                                                        false,
+                                                        null,
+                                                        false))))
                 .isInstanceOf(BeltException.Conflict.class);
     }
 

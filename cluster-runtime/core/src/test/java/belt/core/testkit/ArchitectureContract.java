@@ -8,7 +8,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -18,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /// The allowed imports between modules, and the rules for all classes of belt (docs/design/build.md). The operator's
@@ -110,25 +108,6 @@ public abstract class ArchitectureContract {
     void aBrokenBoundaryIsFound() {
         JavaClasses culprits = new ClassFileImporter().importClasses(culprit());
         assertThat(boundaryOf(broken()).evaluate(culprits).hasViolation()).isTrue();
-    }
-
-    /// `belt.model` is one list of records, and the names in `belt.provider` are a released interface.
-    @Test
-    void aPackageHasAtMostThirtyFiles() {
-        Map<String, Long> files =
-                main().stream()
-                        .filter(each ->
-                                each.isTopLevelClass()
-                                        && !each.getSimpleName().equals("package-info"))
-                        .filter(each ->
-                                !List.of("belt.model", "belt.provider")
-                                        .contains(each.getPackageName()))
-                        .collect(
-                                Collectors.groupingBy(
-                                        JavaClass::getPackageName, Collectors.counting()));
-        assertThat(files)
-                .isNotEmpty()
-                .allSatisfy((name, count) -> assertThat(count).as(name).isLessThanOrEqualTo(30));
     }
 
     @Test

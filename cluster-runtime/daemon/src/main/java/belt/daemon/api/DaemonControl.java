@@ -23,6 +23,7 @@ import belt.daemon.membership.RaftAdapter;
 import belt.http.swarm.node.ClusterControl;
 import belt.model.AttachedContainer;
 import belt.model.Balance;
+import belt.model.ClaimChange;
 import belt.model.ClusterSpec;
 import belt.model.FileSpec;
 import belt.model.JoinTicket;
@@ -40,7 +41,6 @@ import belt.model.StoredFile;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.Usage;
-import belt.model.VolumeClaim;
 import belt.store.View;
 import java.time.Duration;
 import java.util.Collection;
@@ -157,8 +157,8 @@ public final class DaemonControl implements ClusterControl {
     }
 
     @Override
-    public long putClaim(VolumeClaim claim, long version) {
-        return claims.put(claim, version);
+    public long putClaims(List<ClaimChange> changes) {
+        return claims.put(changes);
     }
 
     @Override

@@ -58,7 +58,11 @@ record ClusterEvent(String type, String action, String id, Map<String, String> a
             case Change.OfTask(var before, var after) ->
                     after != null ? task(before, after, view) : stopped(before, view);
             case Change.OfCluster(var before, var after) -> decision(before, after);
-            case Change.OfAttached _, Change.OfClaim _, Change.OfEverything _ -> Optional.empty();
+            case Change.OfAttached _,
+                    Change.OfClaim _,
+                    Change.OfResource _,
+                    Change.OfEverything _ ->
+                    Optional.empty();
         };
     }
 

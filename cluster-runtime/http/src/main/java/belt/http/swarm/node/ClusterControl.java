@@ -3,6 +3,7 @@ package belt.http.swarm.node;
 import belt.core.Bytes;
 import belt.model.AttachedContainer;
 import belt.model.Balance;
+import belt.model.ClaimChange;
 import belt.model.ClusterSpec;
 import belt.model.FileSpec;
 import belt.model.JoinTicket;
@@ -21,7 +22,6 @@ import belt.model.StoredFile;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.Usage;
-import belt.model.VolumeClaim;
 import belt.store.View;
 import java.time.Duration;
 import java.util.Collection;
@@ -90,10 +90,10 @@ public interface ClusterControl {
     /// Creates a join ticket, or changes it; its recorded uses are kept.
     void putTicket(JoinTicket ticket);
 
-    /// Creates (version 0) or replaces a claim on a volume.
+    /// Changes claims in one transaction.
     ///
-    /// @return its new version
-    long putClaim(VolumeClaim claim, long version);
+    /// @return the new version of all of them
+    long putClaims(List<ClaimChange> changes);
 
     void removeClaim(String volume, long version);
 

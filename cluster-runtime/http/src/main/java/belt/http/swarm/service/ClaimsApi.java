@@ -2,6 +2,7 @@ package belt.http.swarm.service;
 
 import belt.core.ClaimLabel;
 import belt.http.dto.Fields;
+import belt.http.dto.VolumeJson;
 import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
@@ -10,7 +11,10 @@ import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Lookup;
 import belt.http.swarm.node.Requests;
+import belt.model.ClaimChange;
 import belt.model.Node;
+import belt.model.NodeVolumes;
+import belt.model.StoredResource;
 import belt.model.VolumeClaim;
 import java.io.IOException;
 import java.util.List;
@@ -27,6 +31,12 @@ public final class ClaimsApi {
 
     public void addTo(Router router) {
         router.on(Permission.READ, "GET", PATH, gate.onLeader(ClaimsApi::list))
+                .on(
+                        Permission.READ,
+                        "GET",
+                        "/belt/v1/node-volumes",
+                        gate.onLeader(ClaimsApi::reports))
+                .on("POST", PATH, gate.onLeader(ClaimsApi::putAll))
                 .on("PUT", PATH + "/{volume}", gate.onLeader(ClaimsApi::put))
                 .on("DELETE", PATH + "/{volume}", gate.onLeader(ClaimsApi::remove));
     }
@@ -35,6 +45,14 @@ public final class ClaimsApi {
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
             throws IOException {
         List<VolumeClaim> all = leading.store().read(view -> List.copyOf(view.claims()));
+        exchange.longJson(200, json -> json.array(all, VolumeJson::writeClaim));
+    }
+
+    private static void reports(
+            Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
+            throws IOException {
+        List<StoredResource> all =
+                leading.store().read(view -> List.copyOf(view.resources(NodeVolumes.KIND)));
         exchange.longJson(
                 200,
                 json ->
@@ -42,29 +60,58 @@ public final class ClaimsApi {
                                 all,
                                 (w, each) ->
                                         w.object(o -> {
-                                            o.text("Volume", each.volume());
-                                            o.number("Version", each.meta().version());
-                                            o.text("NodeID", each.node().value());
-                                            o.text("Hostname", each.hostname());
-                                            o.flag("Moving", each.moving());
+                                            o.text("NodeID", each.name());
+                                            VolumeJson.writeVolumes(
+                                                    o, NodeVolumes.KIND.decode(each));
                                         })));
     }
 
     private static void put(
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
             throws IOException, InterruptedException {
-        String volume = parts.getFirst();
+        long version = Requests.version(exchange, "claim");
+        commit(
+                exchange,
+                leading,
+                List.of(change(leading, parts.getFirst(), version, Requests.body(exchange))));
+    }
+
+    private static void putAll(
+            Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
+            throws IOException, InterruptedException {
+        List<ClaimChange> changes =
+                Requests.body(exchange).objects("Claims").stream()
+                        .map(each ->
+                                change(leading, each.text("Volume"), each.number("Version"), each))
+                        .toList();
+        if (changes.isEmpty()
+                || changes.stream().map(ClaimChange::volume).distinct().count() < changes.size()) {
+            throw ApiError.badRequest("Claims must list one or more volumes, each of them once");
+        }
+        commit(exchange, leading, changes);
+    }
+
+    private static ClaimChange change(
+            LocalNode.Standing.Leading leading, String volume, long version, Fields body) {
         if (volume.contains("{") || !ClaimLabel.isClaimable(volume)) {
             throw ApiError.badRequest("'" + volume + "' is not the name of a volume");
         }
-        long version = Requests.version(exchange, "claim");
-        Fields body = Requests.body(exchange);
+        if (version < 0) {
+            throw ApiError.badRequest("invalid claim version " + version);
+        }
         Node node = leading.store().read(view -> Lookup.node(view, body.text("NodeID")));
-        long next =
-                leading.control()
-                        .putClaim(
-                                VolumeClaim.of(volume, node).withMoving(body.flag("Moving")),
-                                version);
+        return new ClaimChange(
+                volume,
+                version,
+                node.id(),
+                body.flag("Moving"),
+                VolumeJson.readIdentity(body),
+                body.flag("Adopt"));
+    }
+
+    private static void commit(
+            Exchange exchange, LocalNode.Standing.Leading leading, List<ClaimChange> changes) {
+        long next = leading.control().putClaims(changes);
         exchange.json(200, json -> json.object(o -> o.number("Version", next)));
     }
 

@@ -1,0 +1,23 @@
+package belt.agent.volume;
+
+import belt.model.NodeVolumes;
+/// The volumes on this node's disk. Every change is durable when its method returns, and can be
+// repeated after a crash.
+import belt.model.VolumeIdentity;
+
+public interface LocalVolumes {
+    /// Leaves out anonymous volumes and those whose data is elsewhere: plugins, network file systems, tmpfs.
+    NodeVolumes list() throws InterruptedException;
+
+    /// Gives the present content of a listed volume an identity, and clears its superseded mark.
+    void identify(String volume, VolumeIdentity identity) throws InterruptedException;
+
+    /// Records that another copy has replaced this one. The data stays where it is. Does nothing if the volume no longer has the identity.
+    void markSuperseded(String volume, VolumeIdentity identity) throws InterruptedException;
+
+    /// Makes a staged copy the volume's content, and retains the content that it replaces.
+    ///
+    /// @return whether the volume now has the identity; false if no complete staged copy has it
+    /// @throws belt.core.BeltException.Conflict while a running container mounts the volume
+    boolean activate(String volume, VolumeIdentity identity) throws InterruptedException;
+}

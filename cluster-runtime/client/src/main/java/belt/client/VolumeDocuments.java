@@ -1,0 +1,54 @@
+package belt.client;
+
+import belt.model.ClaimChange;
+import belt.model.LocalVolume;
+import belt.model.NodeVolumes;
+/// Converts volume identities and reports between the model and the API's JSON.
+import belt.model.VolumeIdentity;
+import org.jspecify.annotations.Nullable;
+
+final class VolumeDocuments {
+    private VolumeDocuments() {}
+
+    /// Reads the member `Identity`; null if it is missing.
+    static @Nullable VolumeIdentity identity(JsonObject parent) {
+        return parent.has("Identity")
+                ? new VolumeIdentity(
+                        parent.text("Identity", "ID"),
+                        parent.text("Identity", "Copy"),
+                        parent.number("Identity", "Generation"))
+                : null;
+    }
+
+    static JsonObject withIdentity(JsonObject parent, @Nullable VolumeIdentity identity) {
+        return identity == null
+                ? parent
+                : parent.put(identity.id(), "Identity", "ID")
+                        .put(identity.copy(), "Identity", "Copy")
+                        .put(identity.generation(), "Identity", "Generation");
+    }
+
+    static NodeVolumes volumes(JsonObject report) {
+        return new NodeVolumes(
+                report.objects("Volumes").stream()
+                        .map(each ->
+                                new LocalVolume(
+                                        each.text("Name"),
+                                        each.flag("Empty"),
+                                        identity(each),
+                                        each.flag("Superseded")))
+                        .toList(),
+                report.texts("Retained"));
+    }
+
+    static JsonObject of(ClaimChange change) {
+        return withIdentity(
+                JsonObject.empty()
+                        .put(change.volume(), "Volume")
+                        .put(change.version(), "Version")
+                        .put(change.node().value(), "NodeID")
+                        .put(change.moving(), "Moving")
+                        .put(change.adopt(), "Adopt"),
+                change.identity());
+    }
+}

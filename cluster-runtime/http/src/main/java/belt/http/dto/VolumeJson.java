@@ -1,0 +1,73 @@
+package belt.http.dto;
+
+import belt.http.json.JsonWriter;
+import belt.http.server.ApiError;
+import belt.model.NodeVolumes;
+import belt.model.VolumeClaim;
+import belt.model.VolumeIdentity;
+import java.util.regex.Pattern;
+/// Claims and the volumes of nodes, as the API reads and writes them.
+import org.jspecify.annotations.Nullable;
+
+public final class VolumeJson {
+    /// Ids become file names on nodes.
+    private static final Pattern ID = Pattern.compile("[a-z0-9]{1,64}");
+
+    private VolumeJson() {}
+
+    public static void writeClaim(JsonWriter json, VolumeClaim claim) {
+        json.object(o -> {
+            o.text("Volume", claim.volume());
+            o.number("Version", claim.meta().version());
+            o.text("NodeID", claim.node().value());
+            o.text("Hostname", claim.hostname());
+            o.flag("Moving", claim.moving());
+            writeIdentity(o, claim.identity());
+            o.flagIfTrue("Adopting", claim.adopting());
+        });
+    }
+
+    /// Writes the members `Volumes` and `Retained`.
+    public static void writeVolumes(JsonWriter json, NodeVolumes held) {
+        json.array(
+                "Volumes",
+                held.volumes(),
+                (w, volume) ->
+                        w.object(o -> {
+                            o.text("Name", volume.name());
+                            o.flag("Empty", volume.empty());
+                            writeIdentity(o, volume.identity());
+                            o.flagIfTrue("Superseded", volume.superseded());
+                        }));
+        json.textsIfAny("Retained", held.retained());
+    }
+
+    /// Writes the member `Identity`, unless it is null.
+    public static void writeIdentity(JsonWriter json, @Nullable VolumeIdentity identity) {
+        if (identity != null) {
+            json.object(
+                    "Identity",
+                    o -> {
+                        o.text("ID", identity.id());
+                        o.text("Copy", identity.copy());
+                        o.number("Generation", identity.generation());
+                    });
+        }
+    }
+
+    /// Reads the member `Identity`; null if it is missing.
+    public static @Nullable VolumeIdentity readIdentity(Fields parent) {
+        if (!parent.has("Identity")) {
+            return null;
+        }
+        Fields fields = parent.object("Identity");
+        var identity =
+                new VolumeIdentity(
+                        fields.text("ID"), fields.text("Copy"), fields.number("Generation"));
+        if (!ID.matcher(identity.id()).matches() || !ID.matcher(identity.copy()).matches()) {
+            throw ApiError.badRequest(
+                    "the ID and Copy of a volume identity must be 1 to 64 lowercase letters or digits");
+        }
+        return identity;
+    }
+}
