@@ -66,7 +66,7 @@ public record StackSpec(
                         services.put(
                                 scoped(name, key),
                                 ServiceForm.of(name, key, service, compose).spec()));
-        services.putAll(new StackVolumes(name, compose).backups());
+        services.putAll(new StackBackups(name, compose).backups());
         return new StackSpec(name, compose, networks(name, compose), files, services);
     }
 
@@ -111,7 +111,9 @@ public record StackSpec(
     /// Advice on volumes whose data a task could leave behind.
     public List<String> volumeNotices() {
         var volumes = new StackVolumes(name, compose);
-        return Stream.concat(volumes.findNotice().stream(), volumes.findFolderNotice().stream())
+        return Stream.concat(
+                        volumes.findNotice().stream(),
+                        new StackBackups(name, compose).findFolderNotice().stream())
                 .toList();
     }
 

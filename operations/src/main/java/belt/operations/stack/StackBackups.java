@@ -1,0 +1,140 @@
+package belt.operations.stack;
+
+import belt.client.JsonObject;
+import belt.client.ServiceDocument;
+import belt.client.ServiceField;
+import belt.core.BeltException;
+import belt.core.ClaimLabel;
+import belt.core.yaml.YamlProblem;
+import belt.operations.file.Compose;
+import belt.operations.volume.BackupJob;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Turns `x-belt.backup` of a stack's volumes into backup jobs.
+///
+/// @param stack the name of the stack
+record StackBackups(String stack, Compose compose) {
+    private static final String DEFAULT_SCHEDULE = "0 3 * * *";
+
+    private JsonObject extension(String key) {
+        return compose.content().object("volumes", key, "x-belt");
+    }
+
+    private String name(String key) {
+        return StackSpec.named(stack, key, compose, "volumes");
+    }
+
+    /// Names the folders that backups go to: on a node's own disk they are lost with it.
+    Optional<String> findFolderNotice() {
+        List<String> folders =
+                compose.section("volumes").keySet().stream()
+                        .map(key -> extension(key).text("backup", "repository"))
+                        .filter(each -> each.startsWith("/"))
+                        .distinct()
+                        .sorted()
+                        .toList();
+        return folders.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "backups go to "
+                                + String.join(", ", folders)
+                                + " on the node that has the volume; unless all nodes mount one folder there, each has snapshots of its own, which are lost with it");
+    }
+
+    /// The jobs that make backups, by their names.
+    ///
+    /// @throws BeltException.InvalidInput if one cannot work
+    Map<String, JsonObject> backups() {
+        var jobs = new LinkedHashMap<String, JsonObject>();
+        for (String key : compose.section("volumes").keySet()) {
+            if (extension(key).has("backup")) {
+                String job = key.replaceAll("[^a-zA-Z0-9_-]", "-") + "-backup";
+                if (compose.content().has("services", job)) {
+                    throw wrong(key, "its backup needs the name of the service " + job);
+                }
+                jobs.put(
+                        StackSpec.scoped(stack, job),
+                        backup(key, job, extension(key).object("backup")));
+            }
+        }
+        return jobs;
+    }
+
+    private JsonObject backup(String key, String job, JsonObject backup) {
+        String volume = name(key);
+        if (volume.contains("{{") || !ClaimLabel.isClaimable(volume)) {
+            throw wrong(key, "a backup needs a volume with one name, and it is " + volume);
+        }
+        if (backup.text("repository").matches(".*://[^/]*:[^/]*@.*")) {
+            throw wrong(key, "its repository has a password in it, which everybody could read")
+                    .withDetail("name a secret with credentials:, whose lines are NAME=value");
+        }
+        String user =
+                compose.section("services").entrySet().stream()
+                        .filter(each -> StackVolumes.mounted(each.getValue()).anyMatch(key::equals))
+                        .min(
+                                Comparator.comparing(each ->
+                                        each.getValue().text("deploy", "mode").endsWith("-job")))
+                        .map(each -> StackSpec.scoped(stack, each.getKey()))
+                        .orElseThrow(() ->
+                                wrong(
+                                        key,
+                                        "it has a backup, and no service but global ones mounts it"));
+        var secrets = new ArrayList<JsonObject>();
+        for (String purpose : List.of(BackupJob.PASSWORD, BackupJob.CREDENTIALS)) {
+            if (backup.has(purpose)) {
+                if (!compose.content().has("secrets", backup.text(purpose))) {
+                    throw wrong(key, "its " + purpose + " is not defined below secrets")
+                            .withDetail("write the name of a secret there, not its content");
+                }
+                secrets.add(
+                        JsonObject.empty()
+                                .put(backup.text(purpose), "source")
+                                .put(purpose, "target")
+                                .put(0400L, "mode"));
+            }
+        }
+        JsonObject service =
+                JsonObject.empty()
+                        .put(secrets, "secrets")
+                        .put(
+                                backup.has("schedule")
+                                        ? backup.object("schedule")
+                                        : Map.of("cron", DEFAULT_SCHEDULE),
+                                "x-belt",
+                                "schedule")
+                        .put("replicated-job", "deploy", "mode")
+                        .put("none", "deploy", "restart_policy", "condition")
+                        .put(
+                                Map.of(ClaimLabel.NAME, volume, BackupJob.LABEL, volume),
+                                "deploy",
+                                "labels");
+        JsonObject spec =
+                ServiceForm.of(stack, job, service, compose)
+                        .spec()
+                        .remove("Labels", StackSpec.IMAGE_LABEL)
+                        .remove(ServiceField.NETWORKS.path())
+                        .remove(ServiceField.IMAGE.path());
+        return new ServiceDocument(spec)
+                .with(ServiceField.RUNTIME, ServiceDocument.EXEC)
+                .withCommand(
+                        BackupJob.command(
+                                volume,
+                                backup.text("repository"),
+                                backup.number("keep"),
+                                user,
+                                backup.text("before")))
+                .json();
+    }
+
+    private BeltException wrong(String key, String why) {
+        return new BeltException.InvalidInput(
+                YamlProblem.BAD_VALUE,
+                compose.place("volumes", key) + ": volume " + key + ": " + why);
+    }
+}
