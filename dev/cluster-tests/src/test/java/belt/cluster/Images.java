@@ -23,9 +23,18 @@ final class Images {
             return "";
         }
         Needs.assumeProgram("debootstrap");
+        return download(DebianImage.DEBIAN_13);
+    }
+
+    /// The image with a current engine and the containerd image store, downloaded if necessary.
+    static String currentEngine() throws InterruptedException {
+        return download(DebianImage.CURRENT_ENGINE);
+    }
+
+    private static String download(DebianImage image) throws InterruptedException {
         String hostNetwork = System.getenv().getOrDefault("HOST_NETWORK", "/proc/self/ns/net");
-        DebianImage.install(Duration.ofMinutes(30), new NetNamespace(Path.of(hostNetwork)));
-        return DebianImage.NAME;
+        image.install(Duration.ofMinutes(30), new NetNamespace(Path.of(hostNetwork)));
+        return image.id();
     }
 
     /// Checks that the first node of each such role really runs that system.

@@ -29,9 +29,11 @@ final class Terminal {
                         .formatted(Operator.CLONE));
     }
 
-    /// Makes the machines. Each one's address is in a variable of its name from then on.
-    void createMachines() {
-        ok("belt cluster new --driver local demo; belt use demo; belt create 1gb 'node[1:4]'");
+    /// Makes the machines, node2 and node4 with the current engine. Each one's address is in a variable of its name from
+    /// then on.
+    void createMachines() throws InterruptedException {
+        ok("belt cluster new --driver local demo; belt use demo; belt create 1gb node1 node3");
+        ok("belt create --image " + Images.currentEngine() + " 1gb node2 node4");
         NODES.forEach(node -> profile.append(node + "=" + ok("belt ip " + node) + "\n"));
         profile.append(ok("belt active node1 >&2; belt env --shell bash"));
         profile.append("\non() { docker -H tcp://${!1}:2376 \"${@:2}\"; }\n");

@@ -34,9 +34,10 @@ record Bases(Path folder) {
 
     /// Ensures that a machine's base exists and is complete. If not, it is created again from the same packages,
     /// provided their source still has them.
-    void require(String digest, Path source, MachineRecord.Init init) throws InterruptedException {
+    void require(String digest, BaseSource source, MachineRecord.Init init)
+            throws InterruptedException {
         boolean whole = Files.isDirectory(root(digest)) && seal(digest).isWhole(root(digest));
-        if (!whole && !(DebianPackages.areIn(source) && ensure(source, init).equals(digest))) {
+        if (!whole && !(source.exists() && ensure(source, init).equals(digest))) {
             throw new BeltException.OperationFailed(
                             LocalProblem.BASE_LOST,
                             "the base " + root(digest) + " is gone or damaged")
@@ -47,18 +48,19 @@ record Bases(Path folder) {
 
     /// Finds or creates the base for machines with that first process.
     ///
-    /// @param source the root folder of the system whose packages are copied: this host's, or an image's
     /// @return its digest
-    String ensure(Path source, MachineRecord.Init init) throws InterruptedException {
+    String ensure(BaseSource source, MachineRecord.Init init) throws InterruptedException {
         Collection<DebianPackages.Installed> packages =
-                DebianPackages.read(source.resolve("var/lib/dpkg"))
+                DebianPackages.read(source.system().resolve("var/lib/dpkg"))
                         .orElseThrow(() ->
                                 new BeltException.OperationFailed(
                                         LocalProblem.BASE_FAILED,
-                                        "the list of packages in " + source + " cannot be read"))
+                                        "the list of packages in "
+                                                + source.system()
+                                                + " cannot be read"))
                         .closure(BasePackages.of(init))
                         .values();
-        String digest = digest(init, packages);
+        String digest = digest(init, packages, source.engineVersions());
         if (Files.isDirectory(root(digest)) && seal(digest).isWhole(root(digest))) {
             return digest;
         }
@@ -66,7 +68,8 @@ record Bases(Path folder) {
         Path unfinished = folder.resolve(".new-" + RandomId.next());
         try {
             Files.createDirectories(unfinished);
-            copy(source, unfinished, packages, init);
+            copy(source.system(), unfinished, packages, init);
+            source.copyEngineTo(unfinished);
             check(unfinished);
             seal(digest).remove();
             Files.move(unfinished, root(digest));
@@ -153,11 +156,13 @@ record Bases(Path folder) {
     }
 
     private static String digest(
-            MachineRecord.Init init, Collection<DebianPackages.Installed> packages) {
+            MachineRecord.Init init,
+            Collection<DebianPackages.Installed> packages,
+            String engineVersions) {
         String text =
                 packages.stream()
                         .map(DebianPackages.Installed::nameAndVersion)
-                        .collect(Collectors.joining("\n", RECIPE + "\n", ""));
+                        .collect(Collectors.joining("\n", RECIPE + "\n", engineVersions));
         return init.name().toLowerCase(Locale.ROOT) + "-" + Sha256.ofText(text).substring(0, 16);
     }
 }

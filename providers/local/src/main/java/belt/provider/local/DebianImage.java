@@ -6,63 +6,84 @@ import belt.linux.NetNamespace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The image `debian-13` on a host with another system: an installation from Debian's archive, of which bases are copied
-/// as they are of the host otherwise. No machine depends on it, and it outlives them, since it takes minutes to make.
-public final class DebianImage {
-    public static final String NAME = "debian-13";
+/// The images that need packages from Debian's archive. Each is downloaded once into a cache, from which bases are
+/// copied. No machine depends on the cache, and it outlives them, since it can take minutes to fill.
+public enum DebianImage {
+    /// A complete installation of Debian 13, for a host with another system.
+    DEBIAN_13("debian-13", "debian.sh", "trixie"),
 
-    static final Path ROOT = Path.of("/var/cache/belt-local", NAME);
+    /// This host's system with a current Docker Engine, which uses the containerd image store.
+    CURRENT_ENGINE("current-engine", "current-engine.sh", "forky");
 
-    private static final String SUITE = "trixie";
-    private static final String SCRIPT = "debian.sh";
+    private final String id;
+    private final String script;
+    private final String suite;
 
-    private DebianImage() {}
+    DebianImage(String id, String script, String suite) {
+        this.id = id;
+        this.script = script;
+        this.suite = suite;
+    }
 
-    static boolean isThere() {
-        return DebianPackages.areIn(ROOT);
+    /// The value of `--image`.
+    public String id() {
+        return id;
+    }
+
+    Path cache() {
+        return Path.of("/var/cache/belt-local", id);
+    }
+
+    boolean isThere() {
+        return Files.isDirectory(cache());
     }
 
     /// Installs it unless that was done.
-    static void install(Duration timeout) throws InterruptedException {
+    void install(Duration timeout) throws InterruptedException {
         run(installation().within(timeout));
     }
 
     /// The same through another network, for a caller whose own does not reach the archive.
-    public static void install(Duration timeout, NetNamespace network) throws InterruptedException {
+    public void install(Duration timeout, NetNamespace network) throws InterruptedException {
         run(installation().within(timeout).in(network));
     }
 
-    private static void run(Command installation) throws InterruptedException {
+    private void run(Command installation) throws InterruptedException {
         try {
             installation.output();
         } catch (BeltException.OperationFailed e) {
             throw new BeltException.OperationFailed(
                             LocalProblem.IMAGE_FAILED,
-                            "the image " + NAME + " cannot be installed in " + ROOT,
+                            "the image " + id + " cannot be installed in " + cache(),
                             e)
                     .withDetail(String.valueOf(e.getMessage()));
         }
     }
 
-    private static Command installation() {
-        var words = new ArrayList<>(List.of("sh", "-c", script(), SCRIPT, ROOT.toString(), SUITE));
-        words.addAll(BasePackages.of(MachineRecord.Init.SYSTEMD));
+    private Command installation() {
+        var words =
+                new ArrayList<>(
+                        List.of("sh", "-c", readScript(), script, cache().toString(), suite));
+        if (this == DEBIAN_13) {
+            words.addAll(BasePackages.of(MachineRecord.Init.SYSTEMD));
+        }
         return Command.of(words);
     }
 
-    private static String script() {
-        try (InputStream in = DebianImage.class.getResourceAsStream(SCRIPT)) {
+    private String readScript() {
+        try (InputStream in = DebianImage.class.getResourceAsStream(script)) {
             if (in == null) {
-                throw new BeltException.Bug(SCRIPT + " is not in the jar");
+                throw new BeltException.Bug(script + " is not in the jar");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new BeltException.Bug(SCRIPT + " cannot be read from the jar", e);
+            throw new BeltException.Bug(script + " cannot be read from the jar", e);
         }
     }
 }

@@ -21,7 +21,9 @@ public final class GuestMachine {
     /// Finds or creates the usual root of such machines in a folder, and removes older ones there.
     public static Path base(Path folder) throws InterruptedException {
         var bases = new Bases(folder);
-        String digest = bases.ensure(LocalHost.usual().root(), MachineRecord.Init.SYSTEMD);
+        String digest =
+                bases.ensure(
+                        new BaseSource(LocalHost.usual().root(), null), MachineRecord.Init.SYSTEMD);
         bases.keepOnly(Set.of(digest));
         return bases.root(digest);
     }

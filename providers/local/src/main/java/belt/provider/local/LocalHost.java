@@ -37,9 +37,16 @@ record LocalHost(HostFolder shared, Path root, Supplier<CgroupLayout> cgroups) {
         return new Bases(shared.bases());
     }
 
-    /// The root folder whose packages the machines of an image are made of.
-    Path source(String image) {
-        return preflight().isDownloaded(image) ? DebianImage.ROOT : root;
+    /// What the machines of an image are made of.
+    BaseSource source(String image) {
+        return preflight()
+                .findDownload(image)
+                .map(download ->
+                        switch (download) {
+                            case DEBIAN_13 -> new BaseSource(download.cache(), null);
+                            case CURRENT_ENGINE -> new BaseSource(root, download.cache());
+                        })
+                .orElse(new BaseSource(root, null));
     }
 
     Optional<Fabric> fabric() {

@@ -28,7 +28,9 @@ public enum LocalProblem implements ProblemCode {
             "local.file-system",
             "Keep the project folder on ext4, xfs or btrfs, not on an overlay"),
     UNKNOWN_MACHINE("local.unknown-machine", "Look with belt ls what machines there are"),
-    IMAGE("local.image", "Leave the image out for this host's own packages, or name debian-13"),
+    IMAGE(
+            "local.image",
+            "Leave the image out for this host's own packages, or name debian-13 or current-engine"),
     IMAGE_FAILED(
             "local.image-failed",
             "Check that this host reaches Debian's archive, then run the command again");

@@ -78,16 +78,15 @@ final class LocalProvider implements MachineProvider {
         var spec = request.spec().withRegion(LocalType.NAME).withImage(image);
         List<Batch> batches =
                 fresh.isEmpty() ? List.of() : List.of(Batch.of(fresh, spec, Price.ZERO));
-        boolean downloads =
-                !fresh.isEmpty() && host.preflight().isDownloaded(image) && !DebianImage.isThere();
         List<String> notes =
-                downloads
-                        ? List.of(
+                host.preflight().findDownload(image).stream()
+                        .filter(download -> !fresh.isEmpty() && !download.isThere())
+                        .map(download ->
                                 image
                                         + " is first installed from Debian's archive into "
-                                        + DebianImage.ROOT
-                                        + ", which takes some minutes")
-                        : List.of();
+                                        + download.cache()
+                                        + ", which can take some minutes")
+                        .toList();
         return new CreatePlan(batches, existing, 1, notes);
     }
 
@@ -105,8 +104,10 @@ final class LocalProvider implements MachineProvider {
         Preflight.requireRights();
         String image = batch.spec().image();
         host.preflight().require(init, image);
-        if (host.preflight().isDownloaded(image)) {
-            DebianImage.install(context.timeout()); // takes minutes, so not under the host's lock
+        var download = host.preflight().findDownload(image);
+        if (download.isPresent()) {
+            // takes minutes, so not under the host's lock
+            download.get().install(context.timeout());
         }
         String base = creation.register(context.around().clock().instant());
         return new Fanout(Math.min(MAX_PARALLEL, context.parallel()))

@@ -44,10 +44,7 @@ record LocalRequest(
         if (!images.contains(image)) {
             throw new BeltException.InvalidInput(
                     LocalProblem.IMAGE,
-                    "provider local has no image "
-                            + asked
-                            + ", only "
-                            + String.join(" and ", images));
+                    "provider local has no image " + asked + ", only " + String.join(", ", images));
         }
         String userData = request.spec().userData();
         if (!userData.isEmpty() && !userData.startsWith("#!")) {

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The requirements of local machines on this host. Each is tested by use where possible, not assumed: an account named
 /// root may lack privileges, and a kernel may lack features that its version usually has.
@@ -179,15 +181,25 @@ record Preflight(Path host) {
 
     /// The images that machines can have here, the default first.
     List<String> images() {
-        return isDownloaded(DebianImage.NAME) && DebianPackages.areIn(host)
-                ? List.of(image(), DebianImage.NAME)
-                : List.of(DebianImage.NAME);
+        return DebianPackages.areIn(host)
+                ? Stream.of(image(), DebianImage.DEBIAN_13.id(), DebianImage.CURRENT_ENGINE.id())
+                        .distinct()
+                        .toList()
+                : List.of(DebianImage.DEBIAN_13.id());
     }
 
-    /// Whether an image's packages come from Debian's archive instead of this host.
+    /// What an image needs from Debian's archive, if anything.
+    Optional<DebianImage> findDownload(String image) {
+        if (isDownloaded(image)) {
+            return Optional.of(DebianImage.DEBIAN_13);
+        }
+        return Optional.of(DebianImage.CURRENT_ENGINE).filter(engine -> engine.id().equals(image));
+    }
+
+    /// Whether all of an image's packages come from Debian's archive instead of this host.
     boolean isDownloaded(String image) {
         return !DebianPackages.areIn(host)
-                || (image.equals(DebianImage.NAME) && !image.equals(image()));
+                || (image.equals(DebianImage.DEBIAN_13.id()) && !image.equals(image()));
     }
 
     /// The name of this host's system, for example `debian-12`.

@@ -43,12 +43,14 @@ class PreflightTest {
 
         dpkg();
         system("debian", "12");
-        assertThat(preflight.images()).containsExactly("debian-12", "debian-13");
+        assertThat(preflight.images()).containsExactly("debian-12", "debian-13", "current-engine");
+        assertThat(preflight.findDownload("current-engine")).contains(DebianImage.CURRENT_ENGINE);
+        assertThat(preflight.findDownload("debian-12")).isEmpty();
         assertThat(preflight.isDownloaded("debian-12")).isFalse();
         assertThat(preflight.isDownloaded("debian-13")).isTrue();
 
         system("debian", "13");
-        assertThat(preflight.images()).containsExactly("debian-13");
+        assertThat(preflight.images()).containsExactly("debian-13", "current-engine");
         assertThat(preflight.isDownloaded("debian-13")).isFalse();
     }
 
