@@ -116,6 +116,7 @@
       <dependency><groupId>belt</groupId><artifactId>belt-agent</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-http</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>belt</groupId><artifactId>belt-control</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>beltd</artifactId><version>${project.version}</version></dependency>

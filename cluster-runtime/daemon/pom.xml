@@ -28,6 +28,7 @@
     <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-http</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-control</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>
 

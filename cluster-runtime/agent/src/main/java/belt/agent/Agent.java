@@ -14,6 +14,8 @@ import belt.agent.task.RunningTask;
 import belt.agent.task.TaskFiles;
 import belt.agent.task.TaskTable;
 import belt.agent.timer.Timer;
+import belt.agent.volume.ClaimSync;
+import belt.agent.volume.LocalVolumes;
 import belt.api.Message;
 import belt.api.Message.Assignments;
 import belt.api.Message.ManagerAddress;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +63,7 @@ public final class Agent implements AutoCloseable {
     private final AgentState state;
     private final AgentListener listener;
     private final TaskTable tasks;
+    private final ClaimSync claims;
     private final StandbyLinks standby;
     private final Session session;
     private final LogSubscriptions logs;
@@ -67,10 +71,12 @@ public final class Agent implements AutoCloseable {
 
     /// @param node this node's identity
     /// @param description what each greeting reports to the leader; must not block
+    /// @param volumes null on a node without an engine
     public Agent(
             Supplier<LocalNode> node,
             Supplier<NodeDescription> description,
             Executor executor,
+            @Nullable LocalVolumes volumes,
             AgentState state,
             AgentListener listener,
             Surroundings around) {
@@ -78,6 +84,7 @@ public final class Agent implements AutoCloseable {
         this.description = description;
         this.state = state;
         this.listener = listener;
+        this.claims = new ClaimSync(() -> node.get().id(), volumes, this::send, around.timer());
         this.tasks =
                 new TaskTable(
                         executor,
@@ -88,6 +95,7 @@ public final class Agent implements AutoCloseable {
                         state.files() == null
                                 ? TaskFiles.NONE
                                 : new MemoryFiles(state.files(), requests),
+                        claims,
                         around.timer(),
                         around.clock());
         // a generator is for one thread at a time
@@ -110,6 +118,7 @@ public final class Agent implements AutoCloseable {
     /// Restores the tasks of the journal, then starts connecting.
     public void start() {
         tasks.resume();
+        claims.start();
         session.start();
     }
 
@@ -169,6 +178,7 @@ public final class Agent implements AutoCloseable {
         standby.clear();
         logs.close();
         tasks.close();
+        claims.close();
     }
 
     /// Intermediate states from ACCEPTED to STARTING are not sent: the batch holds only a task's latest state.
@@ -192,6 +202,7 @@ public final class Agent implements AutoCloseable {
 
         @Override
         public void connected(Message.Welcome welcome) {
+            claims.connected(welcome);
             listener.connected(welcome);
             listener.roleWanted(welcome.role());
         }
@@ -205,6 +216,7 @@ public final class Agent implements AutoCloseable {
         public void disconnected(String why) {
             logs.close();
             requests.disconnected();
+            claims.disconnected();
             listener.disconnected(why);
         }
 
@@ -219,6 +231,8 @@ public final class Agent implements AutoCloseable {
                 case Message.LogSubscribe spec -> logs.subscribe(spec);
                 case Message.LogUnsubscribe(var number) -> logs.unsubscribe(number);
                 case Message.FileReply reply -> requests.received(reply);
+                case Message.VolumeClaims reply -> claims.received(reply);
+                case Message.ClaimsChanged _ -> claims.changed();
                 case Message.Removed(var text) -> removed(text);
                 case Message.Refusal refusal -> {
                     if (refusal.code().equals("removed")) {

@@ -47,6 +47,7 @@ class AgentTest {
                     () -> Specs.NODE,
                     AgentTest::description,
                     executor,
+                    null,
                     new AgentState(
                             TaskJournal.NONE, List.of(FakeManagers.manager(1)), _ -> {}, files),
                     new AgentListener() {
@@ -83,7 +84,8 @@ class AgentTest {
                                         "s",
                                         Duration.ofSeconds(5),
                                         Role.WORKER,
-                                        List.of(FakeManagers.manager(1))));
+                                        List.of(FakeManagers.manager(1)),
+                                        false));
                     }
                 };
         agent.start();

@@ -12,6 +12,7 @@ import belt.model.Network;
 import belt.model.NetworkAttachment;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
+import belt.model.NodeVolumes;
 import belt.model.Protocol;
 import belt.model.Role;
 import belt.model.ServiceId;
@@ -20,10 +21,12 @@ import belt.model.TaskId;
 import belt.model.TaskState;
 import belt.model.TaskStatus;
 import belt.model.Usage;
+import belt.model.VolumeClaim;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -154,12 +157,14 @@ public sealed interface Message {
     /// @param version the protocol version of this session
     /// @param heartbeat the interval at which the node sends {@link Heartbeat}
     /// @param role the desired role of the node
+    /// @param acceptsVolumeReports whether the leader answers {@link VolumeReport}
     record Welcome(
             int version,
             String sessionId,
             Duration heartbeat,
             Role role,
-            List<ManagerAddress> managers)
+            List<ManagerAddress> managers,
+            boolean acceptsVolumeReports)
             implements Message {
         public Welcome {
             managers = List.copyOf(managers);
@@ -869,4 +874,26 @@ public sealed interface Message {
             addresses = List.copyOf(addresses);
         }
     }
+
+    // ---- volumes ----
+
+    /// ↑ The volumes on the node's disk.
+    record VolumeReport(long number, NodeVolumes volumes) implements Message {}
+
+    /// ↓ Answers a {@link VolumeReport}.
+    ///
+    /// @param stored false if the report is to be repeated later, because a manager is too old for it or a claim changed meanwhile
+    /// @param claims those that name this node or one of its volumes
+    /// @param conflicts by volume: why no task may start until the operator has chosen a copy
+    record VolumeClaims(
+            long number, boolean stored, List<VolumeClaim> claims, Map<String, String> conflicts)
+            implements Message {
+        public VolumeClaims {
+            claims = List.copyOf(claims);
+            conflicts = Map.copyOf(conflicts);
+        }
+    }
+
+    /// ↓ A claim that concerns this node has changed: send a {@link VolumeReport}.
+    record ClaimsChanged() implements Message {}
 }

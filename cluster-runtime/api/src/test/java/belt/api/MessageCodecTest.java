@@ -104,6 +104,9 @@ class MessageCodecTest {
                         "Standby",
                         "FindAddresses",
                         "FindName",
-                        "FoundName");
+                        "FoundName",
+                        "VolumeReport",
+                        "VolumeClaims",
+                        "ClaimsChanged");
     }
 }

@@ -3,10 +3,10 @@ package belt.client;
 import belt.model.ClaimChange;
 import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
-/// Converts volume identities and reports between the model and the API's JSON.
 import belt.model.VolumeIdentity;
 import org.jspecify.annotations.Nullable;
 
+/// Converts volume identities and reports between the model and the API's JSON.
 final class VolumeDocuments {
     private VolumeDocuments() {}
 

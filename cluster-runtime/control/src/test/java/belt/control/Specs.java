@@ -12,6 +12,7 @@ import belt.model.FailureAction;
 import belt.model.FileReference;
 import belt.model.Membership;
 import belt.model.Meta;
+import belt.model.Mount;
 import belt.model.NetworkAttachmentConfig;
 import belt.model.Node;
 import belt.model.NodeDescription;
@@ -341,5 +342,47 @@ public final class Specs {
     /// The node with a beltd that supports claims on volumes.
     public static Node withClaims(Node node) {
         return withFeatures(node, List.of(), NodeDescription.CLAIMS);
+    }
+
+    /// The node with a beltd that also reports and verifies its volumes.
+    public static Node withVolumes(Node node) {
+        return withFeatures(node, List.of(), NodeDescription.CLAIMS, NodeDescription.VOLUMES);
+    }
+
+    /// A service with one replica that mounts named volumes.
+    public static ServiceSpec mounting(
+            String name, Map<String, String> labels, List<String> volumes) {
+        List<Mount> mounts =
+                volumes.stream()
+                        .map(each ->
+                                new Mount(
+                                        "volume",
+                                        each,
+                                        "/" + each,
+                                        false,
+                                        "",
+                                        "",
+                                        false,
+                                        false,
+                                        null,
+                                        null))
+                        .toList();
+        return new ServiceSpec(
+                name,
+                labels,
+                task("hello").withContainer(container("hello").change().mounts(mounts).build()),
+                new ServiceMode.Replicated(1),
+                null,
+                null,
+                null);
+    }
+
+    /// The spec with another image, to be rolled out in the given order.
+    public static ServiceSpec release(ServiceSpec spec, String image, UpdateOrder order) {
+        return spec.withTask(
+                        spec.task()
+                                .withContainer(
+                                        spec.task().container().change().image(image).build()))
+                .withUpdate(update(1, order, FailureAction.CONTINUE));
     }
 }

@@ -71,6 +71,9 @@ public final class ClaimLabel {
 
     /// A name with the values of its templates.
     public static String filled(String written, String service, long slot) {
+        if (!written.contains("{{")) {
+            return written;
+        }
         return SLOT.matcher(SERVICE.matcher(written).replaceAll(service))
                 .replaceAll(Long.toString(slot));
     }

@@ -214,6 +214,15 @@ public final class DockerEngine implements AutoCloseable {
                 api.get("/containers/json?all=1&filters=" + EngineApi.encode(filters)));
     }
 
+    /// Lists the running or paused containers that mount any of these volumes.
+    ///
+    /// @return their labels by container id
+    public Map<String, Map<String, String>> listRunningWith(List<String> volumes)
+            throws InterruptedException {
+        String filters = EngineApi.json().valueToTree(Map.of("volume", volumes)).toString();
+        return EngineReplies.list(api.get("/containers/json?filters=" + EngineApi.encode(filters)));
+    }
+
     /// Reads a container's log until its end, or with `follow` until the container ends. Interrupt the caller to stop.
     public void logs(ContainerState container, LogQuery query, LogQuery.Sink sink)
             throws InterruptedException {

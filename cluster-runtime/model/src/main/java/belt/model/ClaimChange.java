@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 /// @param identity a complete copy that is staged on the node and becomes the volume; null for none
 /// @param adopt whether whatever the node has under the volume's name becomes the volume, as a new data set. A change of node without an
 ///     identity implies it
-
 public record ClaimChange(
         String volume,
         long version,

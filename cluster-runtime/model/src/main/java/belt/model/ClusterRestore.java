@@ -1,6 +1,7 @@
 package belt.model;
 
 import java.util.List;
+
 /// Records that the cluster was restored from a backup. A restored cluster has the id and the volume identities of the original, which may
 /// still be running.
 ///

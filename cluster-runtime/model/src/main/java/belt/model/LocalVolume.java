@@ -7,6 +7,18 @@ import org.jspecify.annotations.Nullable;
 /// @param empty whether it contains no files and no running container mounts it
 /// @param identity null if it has never been claimed
 /// @param superseded whether the node has learned that another copy replaced this one
-
 public record LocalVolume(
-        String name, boolean empty, @Nullable VolumeIdentity identity, boolean superseded) {}
+        String name, boolean empty, @Nullable VolumeIdentity identity, boolean superseded) {
+    /// Whether it has data that no other copy is known to have replaced.
+    public boolean hasCurrentData() {
+        return !empty && !superseded;
+    }
+
+    /// Whether it is a later copy of the data set than the one that a claim names, as after a cluster was restored from an older backup.
+    public boolean isNewerThan(VolumeClaim claim) {
+        return !superseded
+                && identity != null
+                && claim.identity() != null
+                && identity.isNewerThan(claim.identity());
+    }
+}

@@ -2,6 +2,7 @@ package belt.model;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A mount of a container.
@@ -27,6 +28,24 @@ public record Mount(
         boolean createMountpoint,
         @Nullable VolumeOptions volume,
         @Nullable TmpfsOptions tmpfs) {
+    /// File systems of the driver `local` that are on another machine or in memory.
+    private static final Pattern NOT_ON_DISK =
+            Pattern.compile("nfs4?|cifs|smb3|ceph|(fuse\\.)?glusterfs|lustre|tmpfs");
+
+    public boolean isNamedVolume() {
+        return type.equals("volume") && !source.isEmpty();
+    }
+
+    /// Whether this is a named volume whose data is on the node's own disk, judging by its options.
+    public boolean isLocalVolume() {
+        return isNamedVolume()
+                && (volume == null
+                        || ((volume.driver().isEmpty() || volume.driver().contains("local"))
+                                && !NOT_ON_DISK
+                                        .matcher(volume.driverOptions().getOrDefault("type", ""))
+                                        .matches()));
+    }
+
     /// @param noCopy do not copy the image's content
     /// @param labels labels
     /// @param driver driver's name; empty = local

@@ -1,13 +1,13 @@
 package belt.model;
 
 import java.util.List;
+import java.util.Optional;
+
 /// The data that a node has on its own disk, as the node last reported it.
 ///
 /// @param volumes sorted by name
 /// @param retained the names of the volumes of which the node keeps a copy that a move or restore
-// has replaced, sorted
-import java.util.Optional;
-
+/// has replaced, sorted
 public record NodeVolumes(List<LocalVolume> volumes, List<String> retained) {
     /// Stored under the node's id.
     public static final ResourceType<NodeVolumes> KIND =

@@ -7,7 +7,6 @@ import belt.core.codec.RecordCodec;
 ///
 /// @param name stored with each resource, so it must never change
 /// @param type may only change as {@link RecordCodec} allows
-
 public record ResourceType<T extends Record>(String name, Class<T> type) {
     public StoredResource encode(String resourceName, T value) {
         return new StoredResource(

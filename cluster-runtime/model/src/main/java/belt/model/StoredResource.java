@@ -7,7 +7,6 @@ import belt.core.Bytes;
 ///
 /// @param kind the name of its {@link ResourceType}
 /// @param name unique within its kind
-
 public record StoredResource(String kind, String name, Meta meta, Bytes payload) {
     public StoredResource withMeta(Meta other) {
         return new StoredResource(kind, name, other, payload);

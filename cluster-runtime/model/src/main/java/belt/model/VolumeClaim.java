@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 /// @param identity the only copy on which tasks may start; null until the node has reported the volume, and while the node or a manager
 ///     runs a version without identities
 /// @param adopting whether the node has yet to write the identity to whatever it has under the volume's name
-
 public record VolumeClaim(
         String volume,
         Meta meta,

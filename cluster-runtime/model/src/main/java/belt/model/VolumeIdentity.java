@@ -7,7 +7,6 @@ import belt.core.RandomId;
 /// @param id identifies the data set. A move keeps it; starting over with other data creates a new one
 /// @param copy identifies one copy of the data set on one disk
 /// @param generation increases each time a copy replaces another copy of the same data set
-
 public record VolumeIdentity(String id, String copy, long generation) {
     /// The identity of a new data set.
     public static VolumeIdentity create() {

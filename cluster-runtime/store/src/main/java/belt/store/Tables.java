@@ -4,6 +4,7 @@ import belt.model.AttachedContainer;
 import belt.model.Cluster;
 import belt.model.FileKind;
 import belt.model.JoinTicket;
+import belt.model.LocalVolume;
 import belt.model.Network;
 import belt.model.NetworkAttachment;
 import belt.model.Node;
@@ -398,8 +399,13 @@ final class Tables implements View {
 
     @Override
     public boolean usesResources() {
-        return !resources.all().isEmpty()
+        return !resources.isEmpty()
                 || claims.values().stream().anyMatch(claim -> claim.identity() != null);
+    }
+
+    @Override
+    public Map<NodeId, LocalVolume> copies(String volume) {
+        return resources.copies(volume);
     }
 
     StoredResources resources() {

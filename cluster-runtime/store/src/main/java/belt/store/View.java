@@ -4,6 +4,7 @@ import belt.model.AttachedContainer;
 import belt.model.Cluster;
 import belt.model.FileKind;
 import belt.model.JoinTicket;
+import belt.model.LocalVolume;
 import belt.model.Network;
 import belt.model.Node;
 import belt.model.NodeId;
@@ -19,6 +20,7 @@ import belt.model.TaskId;
 import belt.model.TaskState;
 import belt.model.VolumeClaim;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -107,6 +109,9 @@ public interface View {
     Collection<VolumeClaim> claims();
 
     Optional<VolumeClaim> claim(String volume);
+
+    /// What nodes, including removed ones, last reported under a volume's name.
+    Map<NodeId, LocalVolume> copies(String volume);
 
     /// Sorted by name.
     Collection<StoredResource> resources(ResourceType<?> kind);

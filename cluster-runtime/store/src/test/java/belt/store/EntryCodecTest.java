@@ -148,6 +148,13 @@ class EntryCodecTest {
     }
 
     @Test
+    void formatEightNeverChanges() throws Exception {
+        var entry = new Entry(Samples.NOON, List.of(List.of(Samples.identityAndResources())));
+        Golden.assertSame("EntryCodecTest/format-8.txt", EntryCodec.encode(entry));
+        assertThat(EntryCodec.decode(Golden.read("EntryCodecTest/format-8.txt"))).isEqualTo(entry);
+    }
+
+    @Test
     void formatFourNeverChanges() throws Exception {
         var entry =
                 new Entry(

@@ -12,6 +12,7 @@ import belt.model.EndpointSpec;
 import belt.model.FileKind;
 import belt.model.FileReference;
 import belt.model.JoinTicket;
+import belt.model.LocalVolume;
 import belt.model.Membership;
 import belt.model.Meta;
 import belt.model.Network;
@@ -24,6 +25,7 @@ import belt.model.NodeId;
 import belt.model.NodeSpec;
 import belt.model.NodeState;
 import belt.model.NodeStatus;
+import belt.model.NodeVolumes;
 import belt.model.OperatorCertificate;
 import belt.model.PastChange;
 import belt.model.PortConfig;
@@ -36,12 +38,14 @@ import belt.model.ServiceId;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.StoredFile;
+import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskSpec;
 import belt.model.TaskState;
 import belt.model.TaskStatus;
 import belt.model.VolumeClaim;
+import belt.model.VolumeIdentity;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -323,5 +327,21 @@ final class Samples {
                 new VolumeClaim(
                         "data", Meta.NEW, new NodeId("n".repeat(25)), "node2", true, null, false),
                 0);
+    }
+
+    static Action[] identityAndResources() {
+        var identity = new VolumeIdentity(id("v", 1), id("c", 2), 3);
+        var held =
+                new NodeVolumes(
+                        List.of(new LocalVolume("data", true, identity, true)), List.of("logs"));
+        return new Action[] {
+            new Action.PutClaim(claim().claim().adoptingAs(identity), 0),
+            new Action.PutResource(NodeVolumes.KIND.encode(nodeId(1).value(), held), 0),
+            new Action.PutResource(
+                    new StoredResource(
+                            "of-a-later-version", "x", Meta.NEW, Bytes.of(new byte[] {1, 2})),
+                    0),
+            new Action.RemoveResource("other", "y", Action.ANY_VERSION)
+        };
     }
 }

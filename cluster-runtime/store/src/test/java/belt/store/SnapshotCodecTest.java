@@ -10,6 +10,7 @@ import belt.core.codec.RecordCodec;
 import belt.model.Cluster;
 import belt.model.FileKind;
 import belt.model.JoinTicket;
+import belt.model.NodeId;
 import belt.model.PastChange;
 import belt.model.TaskState;
 import java.io.ByteArrayInputStream;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SnapshotCodecTest {
@@ -127,6 +129,17 @@ class SnapshotCodecTest {
                 store.read(view -> view.service(Samples.serviceId(2)).orElseThrow().specVersion());
         apply(store, Samples.assign(2, spec, 11, 12));
         return store;
+    }
+
+    @Test
+    void formatEightNeverChanges() throws Exception {
+        Store store = filled();
+        apply(store, Samples.identityAndResources());
+        Golden.assertSame("SnapshotCodecTest/format-8.txt", save(store));
+        Store loaded = load(Golden.read("SnapshotCodecTest/format-8.txt"));
+        assertThat(save(loaded)).isEqualTo(save(store));
+        assertThat(loaded.<Set<NodeId>>read(view -> view.copies("data").keySet()))
+                .containsExactly(Samples.nodeId(1));
     }
 
     @Test

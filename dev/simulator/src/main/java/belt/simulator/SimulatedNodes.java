@@ -163,6 +163,7 @@ final class SimulatedNodes implements AutoCloseable {
                                 () -> node,
                                 joined::description,
                                 executor,
+                                null,
                                 AgentState.forgetful(joined.managers()),
                                 new AgentListener() {
                                     @Override

@@ -9,6 +9,7 @@ import belt.agent.timer.Timer;
 import belt.engine.DockerEngine;
 import belt.model.NodeId;
 import belt.model.TaskId;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,17 @@ public final class ContainerExecutor implements Executor, AutoCloseable {
                 engine.remove(found.getKey());
             }
         }
+    }
+
+    @Override
+    public List<TaskId> runningInSlot(TaskWork work, List<String> volumes)
+            throws InterruptedException {
+        return engine.listRunningWith(volumes).values().stream()
+                .filter(labels ->
+                        labels.getOrDefault(TaskLabels.TASK_NAME, "")
+                                .startsWith(work.slotName() + "."))
+                .map(labels -> new TaskId(labels.getOrDefault(TaskLabels.TASK_ID, "")))
+                .toList();
     }
 
     /// Stops watching; the containers continue.

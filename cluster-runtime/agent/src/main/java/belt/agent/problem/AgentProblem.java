@@ -31,6 +31,9 @@ public enum AgentProblem implements ProblemCode {
             "agent.resource-taken",
             "Look at what the node has with belt node inspect, and at node-generic-resources in its daemon.json"),
     LEADER_AWAY("agent.leader-away", "Wait until the node shows as Ready in belt node ls"),
+    WRONG_VOLUME(
+            "agent.wrong-volume",
+            "Find the data with belt volume ls, or restore it with belt volume restore"),
     FILE_REFUSED(
             "agent.file-refused",
             "Look with belt docker secret ls and config ls whether the service's are still there"),

@@ -1,6 +1,7 @@
 package belt.agent.task;
 
 import belt.model.TaskId;
+import java.util.List;
 import java.util.function.Predicate;
 
 /// Creates controllers.
@@ -14,4 +15,10 @@ public interface Executor {
     ///
     /// @param held whether a task is held; called after its remains were found
     void sweep(Predicate<TaskId> held) throws InterruptedException;
+
+    /// The tasks that run under the same service name and slot as this one and mount one of the volumes, whether the node holds them or not.
+    default List<TaskId> runningInSlot(TaskWork work, List<String> volumes)
+            throws InterruptedException {
+        return List.of();
+    }
 }

@@ -4,6 +4,7 @@ import belt.agent.problem.AgentProblem;
 import belt.core.BeltException;
 import belt.model.TaskId;
 import belt.model.TaskRuntime;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -45,5 +46,12 @@ public final class RuntimeExecutor implements Executor {
                         e.getMessage());
             }
         }
+    }
+
+    @Override
+    public List<TaskId> runningInSlot(TaskWork work, List<String> volumes)
+            throws InterruptedException {
+        Executor executor = executors.get(work.spec().task().runtime());
+        return executor == null ? List.of() : executor.runningInSlot(work, volumes);
     }
 }

@@ -33,12 +33,14 @@ final class TaskRunner {
     /// @param timer for retries
     /// @param clock for the statuses' times
     /// @param stopping the node's tasks that are being stopped
+    /// @param volumes decides when a task with volumes may start
     record Surroundings(
             StatusSink sink,
             TaskJournal journal,
             Timer timer,
             InstantSource clock,
-            StoppingTasks stopping) {}
+            StoppingTasks stopping,
+            VolumeGate volumes) {}
 
     private final TaskWork work;
     private final @Nullable Controller controller;
@@ -49,6 +51,7 @@ final class TaskRunner {
     private TaskStatus status;
     private TaskState desired;
     private boolean removing;
+    private volatile boolean stoppedForRemoval;
     private boolean watching;
     private boolean closed;
     private @Nullable Thread worker;
@@ -117,6 +120,39 @@ final class TaskRunner {
                 }
                 wake();
             }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Stops the task as if the leader had asked for it.
+    void shutDown() {
+        AssignedTask task = work.task();
+        desire(
+                new AssignedTask(
+                        task.id(),
+                        task.serviceId(),
+                        task.specVersion(),
+                        task.slot(),
+                        TaskState.SHUTDOWN,
+                        task.attachments()));
+    }
+
+    boolean mayBeRunning() {
+        lock.lock();
+        try {
+            return !stoppedForRemoval
+                    && (status.state() == TaskState.STARTING
+                            || status.state() == TaskState.RUNNING);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    boolean isStopping() {
+        lock.lock();
+        try {
+            return removing || !desired.before(TaskState.SHUTDOWN);
         } finally {
             lock.unlock();
         }
@@ -246,23 +282,35 @@ final class TaskRunner {
             case ACCEPT -> reached(TaskState.ACCEPTED, null);
             case PREPARE -> {
                 reached(TaskState.PREPARING, null);
+                around.volumes().verify(work);
                 reached(TaskState.READY, controller.prepare());
             }
             case START -> {
                 around.stopping().awaitSlot(work);
-                reached(TaskState.STARTING, null);
+                admit(controller);
                 reached(TaskState.RUNNING, controller.start());
+                around.volumes().started(work);
             }
             case WATCH -> watch(controller);
             case STOP -> reached(TaskState.SHUTDOWN, controller.stop());
             case REMOVE -> {
                 controller.stop();
+                stoppedForRemoval = true;
                 around.stopping().remove(work);
                 controller.remove();
                 forgetFiles();
                 around.journal().removed(work.id());
                 onRemoved.run();
             }
+        }
+    }
+
+    private void admit(Controller starting) throws InterruptedException {
+        try {
+            around.volumes().admit(work, () -> reached(TaskState.STARTING, null));
+        } catch (BeltException.Refused e) {
+            starting.stop(); // it may have been started before beltd restarted
+            throw e;
         }
     }
 

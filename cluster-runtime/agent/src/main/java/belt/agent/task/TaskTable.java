@@ -58,6 +58,7 @@ public final class TaskTable implements AutoCloseable {
             StatusSink sink,
             TaskJournal journal,
             TaskFiles files,
+            VolumeCheck volumes,
             Timer timer,
             InstantSource clock) {
         this.executor = executor;
@@ -78,7 +79,8 @@ public final class TaskTable implements AutoCloseable {
                         journal,
                         timer,
                         clock,
-                        new StoppingTasks(StoppingTasks.TIMEOUT));
+                        new StoppingTasks(StoppingTasks.TIMEOUT),
+                        new VolumeGate(volumes, executor, this::allRunners));
     }
 
     /// Restores the tasks of the journal, without contacting a manager.
@@ -287,6 +289,15 @@ public final class TaskTable implements AutoCloseable {
         lock.lock();
         try {
             return runners.containsKey(id);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private List<TaskRunner> allRunners() {
+        lock.lock();
+        try {
+            return List.copyOf(runners.values());
         } finally {
             lock.unlock();
         }

@@ -4,6 +4,7 @@ import belt.api.Message.AssignedTask;
 import belt.model.PortConfig;
 import belt.model.ServiceSpec;
 import belt.model.TaskId;
+import belt.model.TaskVolume;
 import java.util.List;
 
 /// Everything that is needed to run a task.
@@ -46,5 +47,10 @@ public record TaskWork(
     /// The service's published ports.
     public List<PortConfig> ports() {
         return spec.endpoint() == null ? List.of() : spec.endpoint().ports();
+    }
+
+    /// The named volumes that it mounts or claims.
+    public List<TaskVolume> volumes() {
+        return TaskVolume.of(spec, task.slot());
     }
 }

@@ -1,10 +1,10 @@
 package belt.agent.volume;
 
 import belt.model.NodeVolumes;
-/// The volumes on this node's disk. Every change is durable when its method returns, and can be
-// repeated after a crash.
 import belt.model.VolumeIdentity;
 
+/// The volumes on this node's disk. Every change is durable when its method returns, and can be
+/// repeated after a crash.
 public interface LocalVolumes {
     /// Leaves out anonymous volumes and those whose data is elsewhere: plugins, network file systems, tmpfs.
     NodeVolumes list() throws InterruptedException;

@@ -83,7 +83,8 @@ class SessionTest {
                 "session",
                 Duration.ofSeconds(5),
                 Role.WORKER,
-                List.of(FakeManagers.manager(1), FakeManagers.manager(2)));
+                List.of(FakeManagers.manager(1), FakeManagers.manager(2)),
+                false);
     }
 
     private void welcomeAll() {

@@ -102,6 +102,7 @@ class ResourceSharesTest {
                         (_, _) -> {},
                         TaskJournal.NONE,
                         TaskFiles.NONE,
+                        VolumeCheck.NONE,
                         new FakeTimer(),
                         () -> Instant.EPOCH);
         var task = Specs.task("a", TaskState.RUNNING);

@@ -39,6 +39,7 @@ class TaskTableTest {
                 (_, status) -> seen.add(status),
                 journal,
                 TaskFiles.NONE,
+                VolumeCheck.NONE,
                 timer,
                 () -> NOW);
     }

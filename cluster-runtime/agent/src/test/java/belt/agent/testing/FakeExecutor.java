@@ -27,6 +27,7 @@ public final class FakeExecutor implements Executor {
         public final List<String> calls = new CopyOnWriteArrayList<>();
         public final CompletableFuture<Exit> exit = new CompletableFuture<>();
         public volatile boolean runs;
+        public volatile Runnable onStart = () -> {};
         public volatile @Nullable String prepareFailure;
         public volatile @Nullable String startFailure;
         public final java.util.concurrent.atomic.AtomicInteger unreachable =
@@ -52,6 +53,15 @@ public final class FakeExecutor implements Executor {
     public Controller controller(TaskWork work) {
         works.put(work.id(), work);
         return new Fake(box(work.id().value()));
+    }
+
+    @Override
+    public List<TaskId> runningInSlot(TaskWork work, List<String> volumes) {
+        return works.values().stream()
+                .filter(each ->
+                        each.slotName().equals(work.slotName()) && box(each.id().value()).runs)
+                .map(TaskWork::id)
+                .toList();
     }
 
     public boolean has(String task) {
@@ -82,6 +92,7 @@ public final class FakeExecutor implements Executor {
         public Observation start() {
             box.calls.add("start");
             failIf(box.startFailure);
+            box.onStart.run();
             box.runs = true;
             return seen(42);
         }

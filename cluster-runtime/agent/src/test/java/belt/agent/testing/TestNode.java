@@ -4,6 +4,7 @@ import belt.agent.journal.FileJournal;
 import belt.agent.task.Executor;
 import belt.agent.task.TaskFiles;
 import belt.agent.task.TaskTable;
+import belt.agent.task.VolumeCheck;
 import belt.agent.timer.SharedTimer;
 import belt.api.Message.AssignedTask;
 import belt.api.Message.Assignments;
@@ -44,6 +45,7 @@ public final class TestNode implements AutoCloseable {
                         statuses::put,
                         journal,
                         files,
+                        VolumeCheck.NONE,
                         timer,
                         Clock.systemUTC());
         tasks.resume();

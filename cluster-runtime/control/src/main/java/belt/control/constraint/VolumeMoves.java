@@ -2,6 +2,7 @@ package belt.control.constraint;
 
 import belt.control.loop.ControlLoop;
 import belt.control.loop.Outbox;
+import belt.control.volume.VolumeLocations;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.VolumeClaim;
@@ -102,15 +103,16 @@ public final class VolumeMoves implements ControlLoop {
 
     private static List<Long> users(View view, VolumeClaim claim) {
         return view.tasksOn(claim.node()).stream()
+                .filter(task -> task.number() != 0 && VolumeLocations.isLive(task))
                 .filter(task ->
-                        task.number() != 0
-                                && !task.state().terminal()
-                                && !task.desired().after(TaskState.COMPLETE))
-                .filter(task ->
-                        view.service(task.serviceId())
-                                .filter(service ->
-                                        service.spec().claims(task.slot()).contains(claim.volume()))
-                                .isPresent())
+                        VolumeLocations.volumesOf(view, task).stream()
+                                        .anyMatch(each -> each.name().equals(claim.volume()))
+                                || view.service(task.serviceId())
+                                        .filter(service ->
+                                                service.spec()
+                                                        .claims(task.slot())
+                                                        .contains(claim.volume()))
+                                        .isPresent())
                 .map(Task::number)
                 .toList();
     }

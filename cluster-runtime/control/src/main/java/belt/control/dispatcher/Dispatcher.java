@@ -2,6 +2,7 @@ package belt.control.dispatcher;
 
 import belt.api.Message;
 import belt.api.Protocol;
+import belt.control.volume.VolumeReports;
 import belt.core.RandomId;
 import belt.model.Cluster;
 import belt.model.ClusterSpec;
@@ -58,6 +59,8 @@ public final class Dispatcher implements AutoCloseable {
     private final DrainGate drain;
     private final LogBroker logs;
     private final FileDispatcher files;
+    private final VolumeReports volumes;
+    private final InstantSource clock;
     private final CertificateFeed certificates;
     private final StandbyOrders standby;
     private final Map<NodeId, Session> sessions = new HashMap<>();
@@ -88,6 +91,8 @@ public final class Dispatcher implements AutoCloseable {
         this.networks = new NetworkFeed(store, LargeServices.Limits.DEFAULT, news::add);
         this.drain = new DrainGate(networks, settings.linger());
         this.files = new FileDispatcher(store);
+        this.volumes = new VolumeReports(store, proposer);
+        this.clock = clock;
         this.certificates = new CertificateFeed(store);
         this.standby = new StandbyOrders(store, managers);
         this.watch = store.watch(_ -> {});
@@ -239,17 +244,30 @@ public final class Dispatcher implements AutoCloseable {
                 case Change.OfService _ -> ingress.serviceChanged();
                 case Change.OfEverything _ -> resyncAll();
                 case Change.OfCluster(var before, var after) -> revokedChanged(before, after);
+                case Change.OfClaim claim -> claimChanged(claim);
                 case Change.OfFile _,
                         Change.OfNetwork _,
                         Change.OfAttached _,
-                        Change.OfClaim _,
                         Change.OfResource _ -> {}
             }
+        }
+        if (changes.stream()
+                .anyMatch(each -> each instanceof Change.OfNode node && node.after() == null)) {
+            volumes.prune(clock.instant());
         }
         if (managersChanged) {
             var list = new Message.Managers(managers.managers());
             sessions.values().forEach(session -> session.link.send(list));
             standby.managersChanged(sessions.values());
+        }
+    }
+
+    private void claimChanged(Change.OfClaim change) {
+        for (NodeId node : volumes.affectedBy(change)) {
+            Session session = sessions.get(node);
+            if (session != null) {
+                session.link.send(new Message.ClaimsChanged());
+            }
         }
     }
 
@@ -359,6 +377,8 @@ public final class Dispatcher implements AutoCloseable {
             case Message.LogChunk chunk -> logs.chunk(link.nodeId(), chunk);
             case Message.LogEnd end -> logs.end(link.nodeId(), end);
             case Message.FileRequest request -> link.send(files.answer(link.nodeId(), request));
+            case Message.VolumeReport report ->
+                    volumes.receive(link.nodeId(), report).thenAccept(link::send);
             case Message.FindAddresses question -> networks.find(session, question);
             case Message.FindName question -> link.send(networks.find(session, question));
             case Message.NetworksApplied(var revision) -> session.appliedRevision = revision;
@@ -412,7 +432,8 @@ public final class Dispatcher implements AutoCloseable {
                         RandomId.next(),
                         heartbeat(),
                         node.spec().role(),
-                        managers.managers()));
+                        managers.managers(),
+                        true));
         if (hello.description().knowsOperators()) {
             link.send(new Message.RevokedOperators(revokedOperators()));
         }

@@ -1,10 +1,10 @@
 package belt.control.ops;
 
-import belt.core.ClaimLabel;
+import belt.control.volume.VolumeLocations;
 import belt.model.ClaimChange;
+import belt.model.LocalVolume;
 import belt.model.Node;
-import belt.model.NodeId;
-import belt.model.Service;
+import belt.model.NodeVolumes;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.VolumeClaim;
@@ -14,9 +14,11 @@ import belt.store.Proposer;
 import belt.store.Store;
 import belt.store.TxResult;
 import belt.store.View;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Requested changes of claims on volumes; only on the leader.
 public final class ClaimOps {
@@ -36,10 +38,33 @@ public final class ClaimOps {
         return committed(
                 store.read(view ->
                         changes.stream()
-                                .map(change ->
-                                        new Action.PutClaim(
-                                                changed(view, change), change.version()))
+                                .flatMap(change -> actions(view, change))
                                 .toArray(Action[]::new)));
+    }
+
+    /// Tasks that use another copy are stopped in the same transaction.
+    private static Stream<Action> actions(View view, ClaimChange change) {
+        var put = new Action.PutClaim(changed(view, change), change.version());
+        boolean sameCopy =
+                change.identity() == null
+                        && !change.adopt()
+                        && view.claim(change.volume())
+                                .filter(claim -> claim.node().equals(change.node()))
+                                .isPresent();
+        List<Long> displaced =
+                sameCopy
+                        ? List.of()
+                        : VolumeLocations.users(view, change.volume()).stream()
+                                .filter(VolumeLocations::isLive)
+                                .filter(task ->
+                                        change.identity() != null
+                                                || !change.node().equals(task.nodeId()))
+                                .map(Task::number)
+                                .sorted()
+                                .toList();
+        return displaced.isEmpty()
+                ? Stream.of(put)
+                : Stream.of(put, new Action.DesireTasks(displaced, TaskState.SHUTDOWN));
     }
 
     private static VolumeClaim changed(View view, ClaimChange change) {
@@ -55,18 +80,38 @@ public final class ClaimOps {
             }
             return fresh.withIdentity(change.identity());
         }
-        return view.claim(change.volume())
-                .filter(before -> !change.adopt() && before.node().equals(node.id()))
-                .map(before -> before.withMoving(change.moving()))
-                .orElseGet(() ->
-                        view.supportsResources()
-                                ? fresh.adoptingAs(VolumeIdentity.create())
-                                : fresh);
+        VolumeClaim before = view.claim(change.volume()).orElse(null);
+        if (before != null && !change.adopt() && before.node().equals(node.id())) {
+            return before.withMoving(change.moving());
+        }
+        LocalVolume there = view.copies(change.volume()).get(node.id());
+        if (before != null && there != null && continues(before, node, there)) {
+            return fresh.withIdentity(Objects.requireNonNull(there.identity()));
+        }
+        return view.supportsResources() ? fresh.adoptingAs(VolumeIdentity.create()) : fresh;
     }
 
     /// @throws belt.core.BeltException.Conflict as {@link #put}
     public void remove(String volume, long version) {
-        committed(new Action.RemoveClaim(volume, version));
+        var actions = new ArrayList<Action>(List.of(new Action.RemoveClaim(volume, version)));
+        store.read(view -> view.claim(volume).flatMap(claim -> withdrawReport(view, claim)))
+                .ifPresent(actions::add);
+        committed(actions.toArray(Action[]::new));
+    }
+
+    /// The last report of a node that is down would otherwise attract the next claim.
+    private static Optional<Action> withdrawReport(View view, VolumeClaim claim) {
+        String node = claim.node().value();
+        return view.find(NodeVolumes.KIND, node)
+                .map(held ->
+                        new NodeVolumes(
+                                held.volumes().stream()
+                                        .filter(each -> !each.name().equals(claim.volume()))
+                                        .toList(),
+                                held.retained()))
+                .map(rest ->
+                        new Action.PutResource(
+                                NodeVolumes.KIND.encode(node, rest), Action.ANY_VERSION));
     }
 
     private long committed(Action... actions) {
@@ -87,39 +132,12 @@ public final class ClaimOps {
         return true;
     }
 
-    /// The claims of a service that has run without them: each volume is where a task has last used it.
-    static List<Action> ofPastTasks(View view, Service service) {
-        if (!service.spec().hasClaims()) {
-            return List.of();
-        }
-        var claims = new TreeMap<String, Action>();
-        view.tasksOf(service.id()).stream()
-                .filter(task -> task.number() != 0 && task.state() != TaskState.REJECTED)
-                .filter(task ->
-                        task.state() == TaskState.RUNNING || task.status().container() != null)
-                .sorted(
-                        Comparator.comparing((Task task) -> task.state() == TaskState.RUNNING)
-                                .thenComparingLong(Task::number))
-                .forEach(task -> {
-                    for (String volume : service.spec().claims(task.slot())) {
-                        NodeId node = task.nodeId();
-                        if (node != null
-                                && view.node(node).isPresent()
-                                && view.claim(volume).isEmpty()
-                                && mounts(view, task, volume)) {
-                            claims.put(volume, new Action.ClaimVolume(volume, node));
-                        }
-                    }
-                });
-        return List.copyOf(claims.values());
-    }
-
-    private static boolean mounts(View view, Task task, String volume) {
-        return view.spec(task.serviceId(), task.specVersion()).stream()
-                .anyMatch(spec ->
-                        spec.task().container().mounts().stream()
-                                .anyMatch(mount ->
-                                        ClaimLabel.filled(mount.source(), spec.name(), task.slot())
-                                                .equals(volume)));
+    /// Whether a copy is a later one of the claimed data set, or the claimed copy itself on a machine that has joined again with another id.
+    private static boolean continues(VolumeClaim claim, Node node, LocalVolume copy) {
+        return copy.isNewerThan(claim)
+                || (!claim.node().equals(node.id())
+                        && !copy.superseded()
+                        && copy.identity() != null
+                        && copy.identity().equals(claim.identity()));
     }
 }

@@ -251,7 +251,12 @@ public final class ServiceOps {
         if (!networks.isEmpty()) {
             actions.add(new Action.RequireNetworks(networks));
         }
-        actions.addAll(ClaimOps.ofPastTasks(view, service));
+        actions.addAll(ServiceClaims.created(view, service));
+        // A rollback restores an older spec, but the data is where it is now.
+        UpdateStatus status = service.updateStatus();
+        if (status == null || status.state() != UpdateStatus.State.ROLLBACK_STARTED) {
+            actions.addAll(ServiceClaims.released(view, service));
+        }
         return actions.toArray(Action[]::new);
     }
 

@@ -32,6 +32,9 @@ public enum ControlProblem implements ProblemCode {
     FILES_TOO_LARGE(
             "control.files-too-large",
             "Remove unused secrets and configs, or give the managers more memory: belt manager upgrade --size"),
+    SEVERAL_COPIES(
+            "control.several-copies",
+            "Choose the copy to use: belt volume move --no-copy VOLUME NODE"),
     LEASE_LOST("control.lease-lost", "Run the command again once the other one has ended"),
     BAD_ROUTE("control.bad-route", "Change the route that the message names"),
     ROUTE_TAKEN(

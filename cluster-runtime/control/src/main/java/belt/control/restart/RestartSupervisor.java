@@ -11,6 +11,7 @@ import belt.model.Node;
 import belt.model.RestartPolicy;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.model.TaskVolume;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class RestartSupervisor {
     private static final Logger LOG = LoggerFactory.getLogger(RestartSupervisor.class);
 
-    /// Maximum time that a replacement waits for the old task to end.
+    /// Maximum time that a replacement waits for the old task to end, unless they write to the same volume.
     static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final OrchestratorState orchestratorState;
@@ -118,7 +119,11 @@ public final class RestartSupervisor {
         }
         Instant now = decisions.now();
         boolean due = !now.isBefore(start.at());
-        if (due && (!oldOnesLeft(slots, slot) || !now.isBefore(start.giveUp()))) {
+        boolean timedOut =
+                !now.isBefore(start.giveUp())
+                        && TaskVolume.of(slots.service().spec(), slot.key().number()).stream()
+                                .noneMatch(TaskVolume::isExclusive);
+        if (due && (timedOut || !oldOnesLeft(slots, slot))) {
             decisions.desire(slots, task.get(), TaskState.RUNNING);
         }
     }

@@ -1,34 +1,62 @@
 package belt.control.scheduler;
 
+import belt.control.volume.VolumeLocations;
+import belt.model.Node;
+import belt.model.ServiceSpec;
+import belt.model.TaskVolume;
 import belt.model.VolumeClaim;
 import belt.store.View;
+import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
-/// Where a task's volumes are.
+/// Where the claimed volumes of a task are.
 ///
-/// @param claim one of theirs; null if none of them is claimed yet
-/// @param obstacle why the task has to wait whatever that node can do; empty if it need not
-record ClaimedPlace(@Nullable VolumeClaim claim, String obstacle) {
-    static ClaimedPlace of(View view, List<String> volumes) {
-        List<VolumeClaim> claims =
-                volumes.stream().flatMap(volume -> view.claim(volume).stream()).toList();
-        if (claims.isEmpty()) {
-            return new ClaimedPlace(null, "");
+/// @param volumes those that have a claim, or get one when the task is placed
+/// @param claims stored ones, and future ones for volumes that already have data on a node
+/// @param obstacle why the task has to wait whatever the nodes can do; empty if it need not
+record ClaimedPlace(List<String> volumes, List<VolumeClaim> claims, String obstacle) {
+    static ClaimedPlace of(View view, ServiceSpec spec, long slot) {
+        List<String> volumes =
+                TaskVolume.of(spec, slot).stream()
+                        .filter(each -> each.requestsClaim() || view.claim(each.name()).isPresent())
+                        .map(TaskVolume::name)
+                        .toList();
+        var claims = new ArrayList<VolumeClaim>();
+        for (String volume : volumes) {
+            Optional<VolumeClaim> stored = view.claim(volume);
+            stored.ifPresent(claims::add);
+            List<Node> holders =
+                    stored.isPresent() ? List.of() : VolumeLocations.holders(view, volume);
+            if (holders.size() > 1) {
+                return new ClaimedPlace(
+                        volumes, List.of(), VolumeLocations.severalCopies(volume, holders));
+            }
+            holders.forEach(node -> claims.add(VolumeClaim.of(volume, node)));
         }
-        VolumeClaim first = claims.getFirst();
-        for (VolumeClaim claim : claims) {
-            if (claim.moving()) {
-                return new ClaimedPlace(claim, "volume " + claim.volume() + " is being moved");
-            }
-            if (view.node(claim.node()).isEmpty()) {
-                return new ClaimedPlace(claim, text(claim) + ", which has left the cluster");
-            }
-            if (!claim.node().equals(first.node())) {
-                return new ClaimedPlace(first, text(first) + ", and " + text(claim));
-            }
+        return new ClaimedPlace(
+                volumes,
+                claims,
+                claims.stream()
+                        .flatMap(claim -> findObstacle(view, claim, claims.getFirst()).stream())
+                        .findFirst()
+                        .orElse(""));
+    }
+
+    private static Optional<String> findObstacle(View view, VolumeClaim claim, VolumeClaim first) {
+        if (claim.moving()) {
+            return Optional.of("volume " + claim.volume() + " is being moved");
         }
-        return new ClaimedPlace(first, "");
+        Optional<String> conflict = VolumeLocations.findConflict(view, claim);
+        if (conflict.isPresent()) {
+            return conflict;
+        }
+        if (view.node(claim.node()).isEmpty()) {
+            return Optional.of(text(claim) + ", which has left the cluster");
+        }
+        return claim.node().equals(first.node())
+                ? Optional.empty()
+                : Optional.of(text(first) + ", and " + text(claim));
     }
 
     /// `volume data is on node2`.

@@ -16,6 +16,7 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.TaskRuntime;
 import belt.model.TaskSpec;
+import belt.model.TaskVolume;
 import belt.store.SpecNetworks;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,8 +56,8 @@ final class Need {
     /// Whether its tasks get addresses on the cluster's networks.
     final boolean networked;
 
-    /// Its spec, if its tasks stay with their volumes.
-    final @Nullable ServiceSpec claiming;
+    /// Its spec, if its tasks have named volumes.
+    final @Nullable ServiceSpec withVolumes;
 
     /// Shared by all specs of the service.
     final NodeCounts counts;
@@ -96,7 +97,7 @@ final class Need {
                                         || !task.container().privileges().equals(Privileges.NONE),
                                 encrypted));
         networked = SpecNetworks.usesCluster(spec) || SpecNetworks.usesIngress(spec);
-        claiming = spec.hasClaims() ? spec : null;
+        withVolumes = TaskVolume.anyIn(spec) ? spec : null;
         this.counts = counts;
     }
 

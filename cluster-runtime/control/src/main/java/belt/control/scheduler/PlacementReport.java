@@ -9,6 +9,7 @@ import belt.model.NodeFit;
 import belt.model.NodeFit.Obstacle;
 import belt.model.NodeState;
 import belt.model.Service;
+import belt.model.TaskVolume;
 import belt.model.VolumeClaim;
 import belt.store.View;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Which nodes may run another task of a service, and why the others may not: with the scheduler's own filters, and the
@@ -46,8 +48,8 @@ public final class PlacementReport {
             List<ClaimedPlace> places =
                     view.tasksOf(service.id()).stream()
                             .filter(task -> task.number() == 0)
-                            .limit(service.spec().hasClaims() ? Long.MAX_VALUE : 1)
-                            .map(task -> ClaimedPlace.of(view, service.spec().claims(task.slot())))
+                            .limit(TaskVolume.anyIn(service.spec()) ? Long.MAX_VALUE : 1)
+                            .map(task -> ClaimedPlace.of(view, service.spec(), task.slot()))
                             .toList();
             table.forEach(index -> verdicts.add(withClaims(verdict(table, index, need), places)));
         }
@@ -59,22 +61,31 @@ public final class PlacementReport {
     private static NodeFit withClaims(NodeFit fit, List<ClaimedPlace> places) {
         Obstacle first = null;
         for (ClaimedPlace place : places) {
-            VolumeClaim claim = place.claim();
-            if (claim == null || place.obstacle().isEmpty() && claim.node().equals(fit.node())) {
+            Optional<VolumeClaim> elsewhere =
+                    place.claims().stream()
+                            .filter(claim -> !claim.node().equals(fit.node()))
+                            .findFirst();
+            if (place.obstacle().isEmpty() && elsewhere.isEmpty()) {
                 return fit;
             }
             if (first == null) {
                 String text =
-                        place.obstacle().isEmpty() ? ClaimedPlace.text(claim) : place.obstacle();
+                        place.obstacle().isEmpty()
+                                ? ClaimedPlace.text(elsewhere.orElseThrow())
+                                : place.obstacle();
                 first =
                         new Obstacle(
                                 text,
                                 text,
-                                claim.moving()
-                                        ? ""
-                                        : "move the volume " + claim.volume() + " there",
+                                elsewhere
+                                        .filter(claim -> !claim.moving())
+                                        .map(claim ->
+                                                "move the volume " + claim.volume() + " there")
+                                        .orElse(""),
                                 1,
-                                claim.volume());
+                                elsewhere
+                                        .map(VolumeClaim::volume)
+                                        .orElse(place.volumes().getFirst()));
             }
         }
         return first == null

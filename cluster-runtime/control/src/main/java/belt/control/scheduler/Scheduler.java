@@ -10,7 +10,6 @@ import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskState;
 import belt.model.TaskStatus;
-import belt.model.VolumeClaim;
 import belt.store.Change;
 import belt.store.SoftChange;
 import belt.store.SpecNetworks;
@@ -109,7 +108,8 @@ public final class Scheduler implements ControlLoop {
                         },
                         Change.OfNode.class,
                         Change.OfTask.class,
-                        Change.OfClaim.class);
+                        Change.OfClaim.class,
+                        Change.OfResource.class);
         Instant now = clock.instant();
         tasks.forEach(task -> taskChanged(fresh, null, task, now));
         return watch;
@@ -123,7 +123,7 @@ public final class Scheduler implements ControlLoop {
             switch (change) {
                 case Change.OfTask(var before, var after) -> taskChanged(state, before, after, now);
                 case Change.OfNode(var before, var after) -> nodeChanged(state, before, after);
-                case Change.OfClaim _, Change.OfResource _ -> wakeClaiming(state);
+                case Change.OfClaim _, Change.OfResource _ -> wakeTasksWithVolumes(state);
                 case Change.OfService _,
                         Change.OfCluster _,
                         Change.OfFile _,
@@ -144,13 +144,15 @@ public final class Scheduler implements ControlLoop {
             if (index >= 0) {
                 state.sets.removed(index);
                 state.needs.nodeRemoved(index);
-                wakeClaiming(state);
+                wakeTasksWithVolumes(state);
             }
         }
     }
 
-    private static void wakeClaiming(State state) {
-        state.unassignedTasks.groups().forEach(group -> group.ready |= group.need.claiming != null);
+    private static void wakeTasksWithVolumes(State state) {
+        state.unassignedTasks
+                .groups()
+                .forEach(group -> group.ready |= group.need.withVolumes != null);
     }
 
     private static void taskChanged(
@@ -234,8 +236,8 @@ public final class Scheduler implements ControlLoop {
                 group.explainAt = now.plus(BETWEEN_REASONS);
                 group.unassigned.values().forEach(task -> reason(task, full, now, reasons));
                 state.reasonLog.add(group.need, full, full, now);
-            } else if (group.need.claiming != null) {
-                placeWithVolumes(state, group, group.need.claiming, now, reasons);
+            } else if (group.need.withVolumes != null) {
+                placeWithVolumes(state, group, group.need.withVolumes, now, reasons);
                 continue;
             } else if (group.ready && group.need.underWay <= MAX_UNDER_WAY / 2) {
                 group.ready = false;
@@ -334,40 +336,63 @@ public final class Scheduler implements ControlLoop {
         if (!group.ready && (group.explainAt == null || group.explainAt.isAfter(now))) {
             return;
         }
-        group.ready = false;
-        group.explainAt = null;
-        group.nextReason = now.plus(BETWEEN_REASONS);
         Need need = group.need;
-        for (Task task : List.copyOf(group.unassigned.values())) {
-            List<String> volumes = spec.claims(task.slot());
-            ClaimedPlace place = state.store.read(view -> ClaimedPlace.of(view, volumes));
-            VolumeClaim claim = place.claim();
-            int node =
-                    claim == null
-                            ? new Spread(state.table, need, now).next()
-                            : state.table.indexOf(claim.node());
-            if (place.obstacle().isEmpty()
-                    && node >= 0
-                    && Filter.allPass(state.table, node, need)) {
-                state.unassignedTasks.take(task);
-                state.nodeUsage.place(task, need, node);
-                state.assignments.addWith(volumes, task, state.table.node(node));
-                continue;
-            }
-            String why =
-                    !place.obstacle().isEmpty()
-                            ? place.obstacle()
-                            : claim == null || node < 0
-                                    ? Rejections.ofAll(state.table, need).text()
-                                    : ClaimedPlace.text(claim)
-                                            + ": "
-                                            + PlacementReport.firstReason(state.table, node, need);
-            reason(
-                    task,
-                    why.isEmpty() ? "no suitable node" : "no suitable node (" + why + ")",
-                    now,
-                    reasons);
+        group.explainAt = null;
+        if (need.underWay > MAX_UNDER_WAY / 2) {
+            group.ready = true;
+            return;
         }
+        group.ready = false;
+        group.nextReason = now.plus(BETWEEN_REASONS);
+        var placement =
+                state.store.read(view -> new VolumePlacement(view, state.table, need, spec, now));
+        var unrestricted = new ArrayList<Task>();
+        for (Task task : List.copyOf(group.unassigned.values())) {
+            if (need.underWay >= MAX_UNDER_WAY) {
+                group.ready = true;
+                return;
+            }
+            switch (state.store.read(view -> placement.decide(view, task))) {
+                case VolumePlacement.Decision.Place(int node, var claims) when claims.isEmpty() ->
+                        assign(state, task, need, node);
+                case VolumePlacement.Decision.Place(int node, var claims) -> {
+                    state.unassignedTasks.take(task);
+                    state.nodeUsage.place(task, need, node);
+                    state.assignments.addWith(claims, task, state.table.node(node));
+                }
+                case VolumePlacement.Decision.Wait(var why) ->
+                        reason(task, noSuitableNode(why), now, reasons);
+                case VolumePlacement.Decision.Anywhere _ -> unrestricted.add(task);
+            }
+        }
+        if (!unrestricted.isEmpty()) {
+            spread(state, group, unrestricted, now, reasons);
+        }
+    }
+
+    private static void spread(
+            State state, Group group, List<Task> tasks, Instant now, List<SoftChange> reasons) {
+        var spread = new Spread(state.table, group.need, now);
+        for (int i = 0; i < tasks.size(); i++) {
+            if (group.need.underWay >= MAX_UNDER_WAY) {
+                group.ready = true;
+                return;
+            }
+            int node = spread.next();
+            if (node < 0) {
+                var rejections = Rejections.ofAll(state.table, group.need);
+                String text = noSuitableNode(rejections.text());
+                tasks.subList(i, tasks.size()).forEach(task -> reason(task, text, now, reasons));
+                state.reasonLog.add(group.need, rejections.filters(), text, now);
+                return;
+            }
+            assign(state, tasks.get(i), group.need, node);
+            spread.placed();
+        }
+    }
+
+    private static String noSuitableNode(String why) {
+        return why.isEmpty() ? "no suitable node" : "no suitable node (" + why + ")";
     }
 
     private static boolean small(Group group) {
@@ -437,8 +462,7 @@ public final class Scheduler implements ControlLoop {
         group.explainAt = null;
         group.nextReason = now.plus(BETWEEN_REASONS);
         var rejections = Rejections.ofAll(state.table, group.need);
-        String why = rejections.text();
-        String text = why.isEmpty() ? "no suitable node" : "no suitable node (" + why + ")";
+        String text = noSuitableNode(rejections.text());
         group.unassigned.values().forEach(task -> reason(task, text, now, reasons));
         state.reasonLog.add(group.need, rejections.filters(), text, now);
     }

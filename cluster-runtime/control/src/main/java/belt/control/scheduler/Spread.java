@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Spreads the tasks of one batch over the nodes. With preferences the nodes form a tree, with a level for each
 /// preference: every task goes to the branch with the fewest tasks of the service, so that branches become equal
@@ -78,6 +79,11 @@ final class Spread {
     private List<Branch> way = List.of();
 
     Spread(NodeTable table, Need need, Instant now) {
+        this(table, need, now, _ -> true);
+    }
+
+    /// @param allowed restricts the nodes further
+    Spread(NodeTable table, Need need, Instant now, Predicate<Node> allowed) {
         this.table = table;
         this.need = need;
         this.now = now;
@@ -85,7 +91,7 @@ final class Spread {
         this.root = new Branch();
         BitSet usable = table.usable();
         for (int node = usable.nextSetBit(0); node >= 0; node = usable.nextSetBit(node + 1)) {
-            if (Filter.allPass(table, node, need)) {
+            if (Filter.allPass(table, node, need) && allowed.test(table.node(node))) {
                 (levels.isEmpty() ? root : root.at(table.node(node), 0)).nodes.add(node);
             }
         }

@@ -12,6 +12,7 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskRuntime;
+import belt.model.TaskVolume;
 import belt.store.Store;
 import java.util.Collection;
 import java.util.Collections;
@@ -138,6 +139,16 @@ public final class OrchestratorState {
             return node != null && meetsConstraints(service, node);
         }
         return dirtyCheck == DirtyCheck.SAME;
+    }
+
+    /// Whether the task of a slot writes to a claimed volume that it must not share with its replacement.
+    public boolean hasExclusiveClaim(Service service, long slot) {
+        return TaskVolume.anyIn(service.spec())
+                && TaskVolume.of(service.spec(), slot).stream()
+                        .filter(TaskVolume::isExclusive)
+                        .anyMatch(each ->
+                                each.requestsClaim()
+                                        || store.read(view -> view.claim(each.name())).isPresent());
     }
 
     /// The spec from which the task was created; the current one if the store no longer has it.

@@ -228,7 +228,7 @@ public final class Updater {
                     old.id(),
                     slots.service().spec().name());
         }
-        if (run.startFirst()) {
+        if (startsFirst(slots, run, slot)) {
             // an update that this one replaced may have left two
             decisions.live(slot).stream()
                     .max(Comparator.comparing(old -> old.state() == TaskState.RUNNING))
@@ -237,6 +237,11 @@ public final class Updater {
         }
         decisions.live(slot).forEach(old -> decisions.desire(slots, old, TaskState.SHUTDOWN));
         return restarts.replace(slots, slots.slotAt(slot.key()), decisions.now());
+    }
+
+    private boolean startsFirst(ServiceSlots slots, UpdateRun run, Slot slot) {
+        return run.startFirst()
+                && !orchestratorState.hasExclusiveClaim(slots.service(), slot.key().number());
     }
 
     private void stopOthers(ServiceSlots slots, Slot slot, Task keep) {
@@ -250,7 +255,7 @@ public final class Updater {
     /// Stops tasks that were abandoned before their placement, but were placed nevertheless.
     private void stopStragglers(ServiceSlots slots, UpdateRun run, Slot slot) {
         Worker worker = run.workers.get(slot.key());
-        if (worker != null && !run.startFirst()) {
+        if (worker != null && !startsFirst(slots, run, slot)) {
             slot.find(worker.task).ifPresent(next -> stopOthers(slots, slot, next));
         }
     }

@@ -4,6 +4,7 @@ import belt.agent.image.NodeImages;
 import belt.agent.network.LeaderDirectory;
 import belt.agent.task.Executor;
 import belt.agent.usage.TaskMeter;
+import belt.agent.volume.LocalVolumes;
 import belt.api.Message;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
@@ -47,6 +48,11 @@ public interface NodeRuntime {
 
     /// The cluster's own images; empty on a node without an engine.
     default Optional<NodeImages> images() {
+        return Optional.empty();
+    }
+
+    /// The volumes on its disk; empty on a node without an engine.
+    default Optional<? extends LocalVolumes> volumes() {
         return Optional.empty();
     }
 

@@ -6,9 +6,9 @@ import belt.model.NodeVolumes;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
 import java.util.regex.Pattern;
-/// Claims and the volumes of nodes, as the API reads and writes them.
 import org.jspecify.annotations.Nullable;
 
+/// Claims and the volumes of nodes, as the API reads and writes them.
 public final class VolumeJson {
     /// Ids become file names on nodes.
     private static final Pattern ID = Pattern.compile("[a-z0-9]{1,64}");

@@ -1,0 +1,18 @@
+package belt.agent.task;
+
+import belt.model.TaskVolume;
+import java.util.List;
+import java.util.Set;
+
+/// Verifies that this node has the right copies of a task's volumes.
+public interface VolumeCheck {
+    /// Verifies nothing, and knows only the claims that a task asks for.
+    VolumeCheck NONE = _ -> Set.of();
+
+    /// @return the volumes that are claimed on this node
+    /// @throws belt.core.BeltException.Unreachable if the result is not known yet; any other exception rejects the task
+    Set<String> verify(List<TaskVolume> volumes) throws InterruptedException;
+
+    /// Called when a task has started and may have written to a volume. Does not block.
+    default void changed() {}
+}

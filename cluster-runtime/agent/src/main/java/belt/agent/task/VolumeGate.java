@@ -1,0 +1,153 @@
+package belt.agent.task;
+
+import belt.core.Deadline;
+import belt.model.Mount;
+import belt.model.TaskId;
+import belt.model.TaskVolume;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Lets a task start only on the right copies of its volumes, and only after the task that it replaces has closed them. There is no timeout.
+final class VolumeGate {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeGate.class);
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    private final VolumeCheck check;
+    private final Executor executor;
+    private final Supplier<List<TaskRunner>> runners;
+
+    /// Makes the check for other writers and the change to STARTING one step. Taken before the locks of the table and the runners.
+    private final ReentrantLock admission = new ReentrantLock();
+
+    VolumeGate(VolumeCheck check, Executor executor, Supplier<List<TaskRunner>> runners) {
+        this.check = check;
+        this.executor = executor;
+        this.runners = runners;
+    }
+
+    /// To be called before the container is created, because the engine then creates a missing volume and fills it from the image.
+    void verify(TaskWork work) throws InterruptedException {
+        List<TaskVolume> volumes = work.volumes();
+        if (!volumes.isEmpty()) {
+            check.verify(volumes);
+        }
+    }
+
+    /// Waits until the task may start.
+    ///
+    /// @param starting changes the task's state to STARTING
+    void admit(TaskWork work, Runnable starting) throws InterruptedException {
+        List<TaskVolume> volumes = work.volumes();
+        if (volumes.isEmpty()) {
+            starting.run();
+            return;
+        }
+        while (true) {
+            Set<String> claimed = check.verify(volumes);
+            List<TaskVolume> exclusive = volumes.stream().filter(TaskVolume::isExclusive).toList();
+            Map<Boolean, List<String>> byClaim =
+                    exclusive.stream()
+                            .collect(
+                                    Collectors.partitioningBy(
+                                            each ->
+                                                    each.requestsClaim()
+                                                            || claimed.contains(each.name()),
+                                            Collectors.mapping(
+                                                    TaskVolume::name, Collectors.toList())));
+            var wanted =
+                    new Request(
+                            work,
+                            byClaim.getOrDefault(true, List.of()),
+                            byClaim.getOrDefault(false, List.of()));
+            if (!hasLeftover(wanted) && tryAdmit(wanted, starting)) {
+                return;
+            }
+            LOG.info("task {} waits for an earlier task to close its volumes", work.name());
+            do {
+                Deadline.in(POLL).pause(POLL);
+            } while (hasPredecessor(wanted) || hasLeftover(wanted));
+        }
+    }
+
+    void started(TaskWork work) {
+        if (work.spec().task().container().mounts().stream().anyMatch(Mount::isNamedVolume)) {
+            check.changed();
+        }
+    }
+
+    /// A task and the volumes that it must not share with a predecessor.
+    private record Request(TaskWork work, List<String> claimed, List<String> unclaimed) {}
+
+    private boolean tryAdmit(Request request, Runnable starting) throws InterruptedException {
+        admission.lockInterruptibly();
+        try {
+            if (hasPredecessor(request)) {
+                return false;
+            }
+            starting.run();
+            return true;
+        } finally {
+            admission.unlock();
+        }
+    }
+
+    /// Slots are compared by name, so that a service that was removed and created again waits too. For a claimed volume any writer that is
+    /// being stopped counts, because its service may have been renamed.
+    private boolean hasPredecessor(Request request) {
+        TaskWork work = request.work();
+        for (TaskRunner runner : runners.get()) {
+            TaskWork other = runner.work();
+            if (other.id().equals(work.id()) || !runner.mayBeRunning()) {
+                continue;
+            }
+            boolean sameSlot = other.slotName().equals(work.slotName());
+            if (writesAny(other, request.claimed())) {
+                if (sameSlot && other.task().specVersion() < work.task().specVersion()) {
+                    runner.shutDown(); // in a start-first update, an older leader waits for the
+                    // new task
+                }
+                if (sameSlot
+                        || (runner.isStopping()
+                                && other.spec().task().runtime() == work.spec().task().runtime())) {
+                    return true;
+                }
+            } else if (sameSlot && runner.isStopping() && writesAny(other, request.unclaimed())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean writesAny(TaskWork work, List<String> names) {
+        return work.volumes().stream()
+                .anyMatch(each -> each.writable() && names.contains(each.name()));
+    }
+
+    /// The engine has the last word: a container can outlive its task if stopping it failed, or if the agent's journal was lost.
+    private boolean hasLeftover(Request request) throws InterruptedException {
+        if (request.claimed().isEmpty()) {
+            return false;
+        }
+        for (TaskId id : executor.runningInSlot(request.work(), request.claimed())) {
+            Optional<TaskRunner> runner =
+                    runners.get().stream().filter(each -> each.id().equals(id)).findFirst();
+            if (runner.isPresent() && !runner.get().status().state().terminal()) {
+                continue;
+            }
+            Optional<Controller> controller = runner.flatMap(TaskRunner::controller);
+            if (controller.isPresent()) {
+                controller.get().stop();
+            }
+            return true;
+        }
+        return false;
+    }
+}

@@ -1,0 +1,158 @@
+package belt.agent.volume;
+
+import belt.agent.problem.AgentProblem;
+import belt.api.Message;
+import belt.core.BeltException;
+import belt.model.LocalVolume;
+import belt.model.NodeId;
+import belt.model.NodeVolumes;
+import belt.model.TaskVolume;
+import belt.model.VolumeClaim;
+import belt.model.VolumeIdentity;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Brings the volumes on this node in line with their claims. Not thread-safe.
+public final class ClaimReconciler {
+    private static final Logger LOG = LoggerFactory.getLogger(ClaimReconciler.class);
+
+    /// Sends a report and waits for the reply.
+    @FunctionalInterface
+    public interface Leader {
+        /// @throws BeltException.Unreachable if no leader replies
+        Message.VolumeClaims report(NodeVolumes volumes) throws InterruptedException;
+    }
+
+    /// The node's volumes and their claims at one moment.
+    ///
+    /// @param failures by volume: why it could not be brought in line
+    public record Outcome(
+            NodeId node,
+            NodeVolumes held,
+            Message.VolumeClaims reply,
+            Map<String, String> failures) {
+        /// As {@link belt.agent.task.VolumeCheck#verify}.
+        public Set<String> verify(List<TaskVolume> volumes) {
+            var claimed = new HashSet<String>();
+            for (VolumeClaim claim : reply.claims()) {
+                if (volumes.stream().anyMatch(each -> each.name().equals(claim.volume()))) {
+                    verify(claim);
+                    claimed.add(claim.volume());
+                }
+            }
+            return claimed;
+        }
+
+        private void verify(VolumeClaim claim) {
+            String volume = claim.volume();
+            if (!claim.node().equals(node)) {
+                throw refused("volume " + volume + " is claimed on " + claim.hostname());
+            }
+            if (claim.moving()) {
+                throw pending("volume " + volume + " is being moved");
+            }
+            String problem =
+                    failures.getOrDefault(volume, reply.conflicts().getOrDefault(volume, ""));
+            if (!problem.isEmpty()) {
+                throw refused(problem);
+            }
+            LocalVolume own = held.find(volume).orElse(null);
+            if (claim.adopting() && own != null) {
+                throw pending("the identity of volume " + volume + " is not stored yet");
+            }
+            if (claim.identity() == null || claim.adopting()) {
+                return;
+            }
+            if (own == null || own.superseded() || !claim.identity().equals(own.identity())) {
+                String found =
+                        own == null
+                                ? "is missing"
+                                : own.superseded()
+                                        ? "is an outdated copy"
+                                        : "is not the copy that was claimed";
+                throw refused(
+                        "volume %s on %s %s; restore it, or accept the node's content with: belt volume move --no-copy %1$s %2$s"
+                                .formatted(volume, claim.hostname(), found));
+            }
+        }
+
+        private static BeltException refused(String message) {
+            return new BeltException.Refused(AgentProblem.WRONG_VOLUME, message);
+        }
+
+        private static BeltException pending(String message) {
+            return new BeltException.Unreachable(AgentProblem.LEADER_AWAY, message);
+        }
+    }
+
+    /// Enough to be given an identity, write it and have it confirmed, with a concurrent change in between.
+    private static final int MAX_ROUNDS = 5;
+
+    private final NodeId node;
+    private final LocalVolumes disk;
+    private final Leader leader;
+
+    public ClaimReconciler(NodeId node, LocalVolumes disk, Leader leader) {
+        this.node = node;
+        this.disk = disk;
+        this.leader = leader;
+    }
+
+    /// Reports and applies the reply until nothing changes. A failure of one volume does not affect the others.
+    public Outcome reconcile() throws InterruptedException {
+        for (int round = 1; ; round++) {
+            NodeVolumes held = disk.list();
+            Message.VolumeClaims reply = leader.report(held);
+            var failures = new HashMap<String, String>();
+            boolean changed = false;
+            for (VolumeClaim claim : reply.claims()) {
+                try {
+                    changed |= apply(claim, held.find(claim.volume()).orElse(null));
+                } catch (BeltException.Unreachable e) {
+                    throw e;
+                } catch (BeltException e) {
+                    LOG.warn("updating volume {} failed: {}", claim.volume(), e.getMessage());
+                    failures.put(
+                            claim.volume(),
+                            "volume " + claim.volume() + " is not ready: " + e.getMessage());
+                }
+            }
+            if (!changed || round == MAX_ROUNDS) {
+                return new Outcome(node, held, reply, failures);
+            }
+        }
+    }
+
+    /// @return whether the disk was changed
+    private boolean apply(VolumeClaim claim, @Nullable LocalVolume own)
+            throws InterruptedException {
+        VolumeIdentity wanted = claim.identity();
+        if (wanted == null
+                || (own != null && (wanted.equals(own.identity()) || own.isNewerThan(claim)))) {
+            return false;
+        }
+        boolean here = claim.node().equals(node);
+        if (here && !claim.adopting()) {
+            return disk.activate(claim.volume(), wanted);
+        }
+        if (own == null) {
+            return false;
+        }
+        if (here) {
+            disk.identify(claim.volume(), wanted);
+            return true;
+        }
+        if (own.identity() == null || own.superseded()) {
+            return false;
+        }
+        LOG.info("volume {} was replaced by a copy on {}", claim.volume(), claim.hostname());
+        disk.markSuperseded(claim.volume(), own.identity());
+        return true;
+    }
+}

@@ -1,0 +1,218 @@
+package belt.agent.volume;
+
+import belt.agent.problem.AgentProblem;
+import belt.agent.task.VolumeCheck;
+import belt.agent.timer.Timer;
+import belt.api.Message;
+import belt.core.BeltException;
+import belt.core.Deadline;
+import belt.model.NodeId;
+import belt.model.NodeVolumes;
+import belt.model.TaskVolume;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the {@link ClaimReconciler} on the agent's session: when it opens, when a claim or a volume has changed, and before a task starts.
+/// Thread-safe; the lock allows one run at a time.
+public final class ClaimSync implements VolumeCheck, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ClaimSync.class);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofSeconds(30);
+
+    private enum Session {
+        CLOSED,
+        OLDER_LEADER,
+        OPEN
+    }
+
+    private record Request(long number, CompletableFuture<Message.VolumeClaims> reply) {}
+
+    private final Supplier<NodeId> node;
+    private final @Nullable LocalVolumes disk;
+    private final Predicate<Message> send;
+    private final Timer timer;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final AtomicLong requests = new AtomicLong();
+    private final AtomicLong runs = new AtomicLong();
+    private volatile Session session = Session.CLOSED;
+    private volatile boolean closed;
+    private volatile @Nullable Request open;
+
+    /// Of the latest run; null while it is in progress, and if it failed.
+    private volatile ClaimReconciler.@Nullable Outcome outcome;
+
+    /// @param disk null on a node without an engine, which only reports that it has no volumes
+    /// @param send returns false if there is no session
+    public ClaimSync(
+            Supplier<NodeId> node,
+            @Nullable LocalVolumes disk,
+            Predicate<Message> send,
+            Timer timer) {
+        this.node = node;
+        this.disk = disk;
+        this.send = send;
+        this.timer = timer;
+    }
+
+    public void start() {
+        if (disk != null) {
+            schedulePoll(disk);
+        }
+    }
+
+    public void connected(Message.Welcome welcome) {
+        session = welcome.acceptsVolumeReports() ? Session.OPEN : Session.OLDER_LEADER;
+        changed();
+    }
+
+    public void disconnected() {
+        session = Session.CLOSED;
+        Request request = open;
+        if (request != null) {
+            request.reply().completeExceptionally(noLeader());
+        }
+    }
+
+    public void received(Message.VolumeClaims reply) {
+        Request request = open;
+        if (request != null && request.number() == reply.number()) {
+            request.reply().complete(reply);
+        } else if (disk == null && !reply.stored()) {
+            timer.after(POLL, this::changed);
+        }
+    }
+
+    @Override
+    public void changed() {
+        LocalVolumes volumes = disk;
+        if (session != Session.OPEN) {
+            return;
+        }
+        if (volumes == null) {
+            var _ = send.test(new Message.VolumeReport(0, NodeVolumes.NONE));
+        } else {
+            inBackground(volumes, () -> true);
+        }
+    }
+
+    @Override
+    public Set<String> verify(List<TaskVolume> volumes) throws InterruptedException {
+        LocalVolumes local = disk;
+        if (local == null || session == Session.OLDER_LEADER) {
+            return Set.of();
+        }
+        // On a thread of its own: stopping the task must not interrupt a change on the disk.
+        var run = new FutureTask<>(() -> run(local));
+        Thread.ofVirtual().name("volumes").start(run);
+        try {
+            return run.get().verify(volumes);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof BeltException problem
+                    ? problem
+                    : new BeltException.Bug("checking the volumes failed: " + e.getCause(), e);
+        }
+    }
+
+    /// Callers that arrive during one run share the next one.
+    private ClaimReconciler.Outcome run(LocalVolumes volumes) throws InterruptedException {
+        long seen = runs.get();
+        lock.lockInterruptibly();
+        try {
+            ClaimReconciler.Outcome latest = outcome;
+            if (latest == null || runs.get() == seen) {
+                runs.incrementAndGet();
+                outcome = null;
+                latest = new ClaimReconciler(node.get(), volumes, this::report).reconcile();
+                outcome = latest;
+            }
+            return latest;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private Message.VolumeClaims report(NodeVolumes volumes) throws InterruptedException {
+        var request = new Request(requests.incrementAndGet(), new CompletableFuture<>());
+        open = request;
+        if (session != Session.OPEN
+                || !send.test(new Message.VolumeReport(request.number(), volumes))) {
+            throw noLeader();
+        }
+        try {
+            return request.reply().get(REPLY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException _) {
+            throw noLeader();
+        }
+    }
+
+    private static BeltException noLeader() {
+        return new BeltException.Unreachable(
+                AgentProblem.LEADER_AWAY,
+                "no leader has confirmed the claims of this node's volumes");
+    }
+
+    /// Finds volumes that were created, filled or removed outside of tasks, repeats what has failed, and lets retained copies expire.
+    private void schedulePoll(LocalVolumes volumes) {
+        timer.after(
+                POLL,
+                () -> {
+                    if (!closed) {
+                        inBackground(
+                                volumes,
+                                () ->
+                                        session == Session.OPEN
+                                                && !lock.isLocked()
+                                                && !isSettled(volumes));
+                        schedulePoll(volumes);
+                    }
+                });
+    }
+
+    private boolean isSettled(LocalVolumes volumes) throws InterruptedException {
+        ClaimReconciler.Outcome latest = outcome;
+        return latest != null
+                && latest.reply().stored()
+                && latest.held().retained().isEmpty()
+                && latest.failures().isEmpty()
+                && latest.reply().conflicts().isEmpty()
+                && latest.held().equals(volumes.list());
+    }
+
+    private void inBackground(LocalVolumes volumes, Deadline.Condition needed) {
+        Thread.ofVirtual()
+                .name("volumes")
+                .start(() -> {
+                    try {
+                        if (needed.holds()) {
+                            run(volumes);
+                        }
+                    } catch (BeltException.Unreachable e) {
+                        LOG.debug("volumes are not reported yet: {}", e.getMessage());
+                    } catch (BeltException e) {
+                        LOG.warn(
+                                "reporting the volumes failed, retrying later: {}", e.getMessage());
+                    } catch (InterruptedException _) {
+                        Thread.currentThread().interrupt();
+                    }
+                });
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        disconnected();
+    }
+}

@@ -1,0 +1,203 @@
+package belt.control.scheduler;
+
+import belt.control.constraint.Constraints;
+import belt.control.volume.VolumeLocations;
+import belt.core.Constraint;
+import belt.model.Node;
+import belt.model.NodeId;
+import belt.model.Service;
+import belt.model.ServiceSpec;
+import belt.model.Task;
+import belt.model.TaskState;
+import belt.model.TaskVolume;
+import belt.model.VolumeClaim;
+import belt.store.View;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+
+/// Decides where the tasks of one spec go because of their volumes. An instance serves one round of the scheduler.
+final class VolumePlacement {
+    sealed interface Decision {
+        /// @param claims the volumes to claim together with the placement
+        record Place(int node, List<String> claims) implements Decision {}
+
+        record Wait(String reason) implements Decision {}
+
+        /// The volumes do not restrict the task.
+        record Anywhere() implements Decision {}
+    }
+
+    private final NodeTable table;
+    private final Need need;
+    private final ServiceSpec spec;
+    private final Instant now;
+
+    /// By slot, the placed task that a new one replaces.
+    private final Map<Long, Task> predecessors = new HashMap<>();
+
+    VolumePlacement(View view, NodeTable table, Need need, ServiceSpec spec, Instant now) {
+        this.table = table;
+        this.need = need;
+        this.spec = spec;
+        this.now = now;
+        if (!spec.mode().isJob()) {
+            // After a failed start-first update, the task with the data is not the latest one.
+            Comparator<Task> order =
+                    Comparator.comparing((Task task) ->
+                                    task.state() == TaskState.RUNNING
+                                            && canStay(table.indexOf(task.nodeId())))
+                            .thenComparingLong(Task::number);
+            view.tasksOf(need.key.service()).stream()
+                    .filter(task -> task.number() != 0)
+                    .forEach(task ->
+                            predecessors.merge(task.slot(), task, BinaryOperator.maxBy(order)));
+        }
+    }
+
+    Decision decide(View view, Task task) {
+        ClaimedPlace place = ClaimedPlace.of(view, spec, task.slot());
+        if (place.volumes().isEmpty()) {
+            return withoutClaims(view, task);
+        }
+        if (!place.obstacle().isEmpty()) {
+            return new Decision.Wait(place.obstacle());
+        }
+        if (place.claims().isEmpty()) {
+            return switch (withoutClaims(view, task)) {
+                case Decision.Place(int node, _) -> new Decision.Place(node, place.volumes());
+                case Decision.Wait wait -> wait;
+                case Decision.Anywhere _ -> firstClaim(view, place.volumes());
+            };
+        }
+        VolumeClaim claim = place.claims().getFirst();
+        int node = table.indexOf(claim.node());
+        return node < 0
+                ? new Decision.Wait(ClaimedPlace.text(claim))
+                : onlyOn(node, claim.volume(), place.volumes());
+    }
+
+    private Decision onlyOn(int node, String volume, List<String> claims) {
+        return Filter.allPass(table, node, need)
+                ? new Decision.Place(node, claims)
+                : new Decision.Wait(
+                        ClaimedPlace.text(VolumeClaim.of(volume, table.node(node)))
+                                + ": "
+                                + PlacementReport.firstReason(table, node, need));
+    }
+
+    /// Prefers a node that suits the other services with these volumes, and that has no outdated copy of them.
+    private Decision firstClaim(View view, List<String> volumes) {
+        List<ServiceSpec> sharing =
+                view.services().stream()
+                        .filter(service -> !service.id().equals(need.key.service()))
+                        .map(Service::spec)
+                        .filter(other ->
+                                volumes.stream()
+                                        .anyMatch(volume -> TaskVolume.isMounted(other, volume)))
+                        .toList();
+        List<Constraint> constraints =
+                sharing.stream()
+                        .flatMap(other ->
+                                Constraints.parseStored(other.task().placement().constraints())
+                                        .stream())
+                        .toList();
+        Set<NodeId> claimed =
+                sharing.stream()
+                        .flatMap(other -> TaskVolume.of(other, 1).stream())
+                        .flatMap(each -> view.claim(each.name()).stream())
+                        .map(VolumeClaim::node)
+                        .collect(Collectors.toSet());
+        Set<NodeId> outdated =
+                volumes.stream()
+                        .flatMap(volume -> view.copies(volume).entrySet().stream())
+                        .filter(each -> each.getValue().superseded())
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet());
+        int node =
+                new Spread(
+                                table,
+                                need,
+                                now,
+                                each ->
+                                        Constraints.allMatch(constraints, each)
+                                                && (claimed.isEmpty()
+                                                        || claimed.contains(each.id()))
+                                                && !outdated.contains(each.id()))
+                        .next();
+        if (node < 0) {
+            node = new Spread(table, need, now).next();
+        }
+        return node < 0
+                ? new Decision.Wait(Rejections.ofAll(table, need).text())
+                : new Decision.Place(node, volumes);
+    }
+
+    /// A task stays with its unclaimed data while that node may run it. If the node is down, drained or excluded, the task fails over as in
+    /// Swarm. A single replica also waits for capacity there; one of several does so only while its predecessor stops.
+    private Decision withoutClaims(View view, Task task) {
+        List<String> data =
+                TaskVolume.of(spec, task.slot()).stream()
+                        .filter(each -> each.local() && !each.requestsClaim())
+                        .map(TaskVolume::name)
+                        .toList();
+        if (data.isEmpty()) {
+            return new Decision.Anywhere();
+        }
+        boolean single = spec.replicas() == 1;
+        Task before = predecessors.get(task.slot());
+        if (before == null) {
+            return single ? toOnlyCopy(view, data) : new Decision.Anywhere();
+        }
+        Optional<String> kept =
+                VolumeLocations.volumesOf(view, before).stream()
+                        .map(TaskVolume::name)
+                        .filter(data::contains)
+                        .findFirst();
+        int node = table.indexOf(before.nodeId());
+        // On one node, the two tasks of a start-first update would write to the same files.
+        boolean overlaps = task.desired() != TaskState.READY && VolumeLocations.isLive(before);
+        if (kept.isEmpty() || overlaps || !canStay(node)) {
+            return new Decision.Anywhere();
+        }
+        boolean stays =
+                single
+                        || (need.eligibility.has(node)
+                                && need.manyFailures(node, now) == 0
+                                && (!before.state().terminal()
+                                        || Filter.hasRoom(table, node, need)));
+        return stays ? onlyOn(node, kept.get(), List.of()) : new Decision.Anywhere();
+    }
+
+    /// For a service that was scaled to zero, or removed and created again.
+    private Decision toOnlyCopy(View view, List<String> data) {
+        List<Integer> nodes =
+                data.stream()
+                        .flatMap(volume -> view.copies(volume).entrySet().stream())
+                        .filter(each -> each.getValue().hasCurrentData())
+                        .map(each -> table.indexOf(each.getKey()))
+                        .filter(this::canStay)
+                        .distinct()
+                        .toList();
+        return nodes.size() == 1 && Filter.allPass(table, nodes.getFirst(), need)
+                ? new Decision.Place(nodes.getFirst(), List.of())
+                : new Decision.Anywhere();
+    }
+
+    /// True for a node that is paused, or has not yet reached a new leader.
+    private boolean canStay(int index) {
+        if (index < 0) {
+            return false;
+        }
+        Node node = table.node(index);
+        return !node.invalid(spec.task().runtime())
+                && need.eligibility.constraints(node)
+                && need.eligibility.platform(node);
+    }
+}

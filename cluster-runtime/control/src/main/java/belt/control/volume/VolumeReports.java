@@ -1,0 +1,158 @@
+package belt.control.volume;
+
+import belt.api.Message;
+import belt.model.LocalVolume;
+import belt.model.NodeId;
+import belt.model.NodeVolumes;
+import belt.model.VolumeClaim;
+import belt.model.VolumeIdentity;
+import belt.store.Action;
+import belt.store.Change;
+import belt.store.Proposer;
+import belt.store.Store;
+import belt.store.TxResult;
+import belt.store.View;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Stores what nodes report about their volumes, gives claims their identities, and answers with the claims that concern the node.
+public final class VolumeReports {
+    /// How long the report of a removed node is kept, counted from its last change.
+    private static final Duration REMOVED_NODE_RETENTION = Duration.ofDays(90);
+
+    private final Store store;
+    private final Proposer proposer;
+
+    public VolumeReports(Store store, Proposer proposer) {
+        this.store = store;
+        this.proposer = proposer;
+    }
+
+    /// Does not block. The result completes exceptionally if this manager is no longer the leader.
+    public CompletableFuture<Message.VolumeClaims> receive(
+            NodeId node, Message.VolumeReport report) {
+        Optional<List<Action>> actions =
+                store.read(view ->
+                        canStore(view, report.volumes())
+                                ? Optional.of(changes(view, node, report.volumes()))
+                                : Optional.empty());
+        CompletableFuture<Boolean> stored =
+                actions.filter(each -> !each.isEmpty())
+                        .map(each ->
+                                proposer.propose(each)
+                                        .thenApply(result -> result instanceof TxResult.Committed))
+                        .orElseGet(() -> CompletableFuture.completedFuture(actions.isPresent()));
+        return stored.thenApply(done -> store.read(view -> reply(view, node, report, done)));
+    }
+
+    /// A cluster without volumes keeps the older log format for as long as it has an older node that may be promoted.
+    private static boolean canStore(View view, NodeVolumes held) {
+        return view.supportsResources()
+                && (view.usesResources()
+                        || !held.equals(NodeVolumes.NONE)
+                        || view.nodes().stream()
+                                .allMatch(node -> node.description().knowsVolumes()));
+    }
+
+    private static List<Action> changes(View view, NodeId node, NodeVolumes held) {
+        var actions = new ArrayList<Action>();
+        if (!view.find(NodeVolumes.KIND, node.value()).equals(Optional.of(held))) {
+            actions.add(
+                    new Action.PutResource(
+                            NodeVolumes.KIND.encode(node.value(), held), Action.ANY_VERSION));
+        }
+        for (LocalVolume volume : held.volumes()) {
+            // A claim that is being moved belongs to the mover, which relies on its version.
+            view.claim(volume.name())
+                    .filter(claim -> claim.node().equals(node) && !claim.moving())
+                    .flatMap(claim -> advance(view, claim, volume, held))
+                    .ifPresent(claim ->
+                            actions.add(new Action.PutClaim(claim, claim.meta().version())));
+        }
+        return actions;
+    }
+
+    /// A claim is given an identity first, and is confirmed once the node has written that identity to its disk.
+    private static Optional<VolumeClaim> advance(
+            View view, VolumeClaim claim, LocalVolume volume, NodeVolumes held) {
+        VolumeIdentity onDisk = volume.identity();
+        if (claim.identity() != null) {
+            return Optional.ofNullable(onDisk)
+                    .filter(each -> claim.adopting() && each.equals(claim.identity()))
+                    .map(claim::withIdentity);
+        }
+        if (VolumeLocations.findConflict(view, claim, held).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                onDisk == null
+                        ? claim.adoptingAs(VolumeIdentity.create())
+                        : claim.withIdentity(onDisk));
+    }
+
+    private static Message.VolumeClaims reply(
+            View view, NodeId node, Message.VolumeReport report, boolean stored) {
+        Set<String> held =
+                report.volumes().volumes().stream()
+                        .map(LocalVolume::name)
+                        .collect(Collectors.toSet());
+        List<VolumeClaim> claims =
+                view.claims().stream()
+                        .filter(claim -> claim.node().equals(node) || held.contains(claim.volume()))
+                        .toList();
+        var conflicts = new HashMap<String, String>();
+        for (VolumeClaim claim : claims) {
+            if (claim.node().equals(node)) {
+                VolumeLocations.findConflict(
+                                view, claim, view.supportsResources() ? report.volumes() : null)
+                        .ifPresent(text -> conflicts.put(claim.volume(), text));
+            }
+        }
+        return new Message.VolumeClaims(report.number(), stored, claims, conflicts);
+    }
+
+    /// The nodes that have to report again after a change of a claim. The renewal of a hold concerns none.
+    public Set<NodeId> affectedBy(Change.OfClaim change) {
+        var nodes = new HashSet<NodeId>();
+        if (change.after() == null || !change.after().moving()) {
+            Stream.concat(Stream.ofNullable(change.before()), Stream.ofNullable(change.after()))
+                    .forEach(claim -> {
+                        nodes.add(claim.node());
+                        nodes.addAll(
+                                store.read(
+                                        view -> Set.copyOf(view.copies(claim.volume()).keySet())));
+                    });
+        }
+        return nodes;
+    }
+
+    /// Removes the reports of nodes that have left the cluster, unless they are recent and list data.
+    public void prune(Instant now) {
+        List<Action> removals =
+                store.read(view ->
+                        view.resources(NodeVolumes.KIND).stream()
+                                .filter(each -> view.node(new NodeId(each.name())).isEmpty())
+                                .filter(each ->
+                                        NodeVolumes.KIND.decode(each).equals(NodeVolumes.NONE)
+                                                || each.meta()
+                                                        .updatedAt()
+                                                        .plus(REMOVED_NODE_RETENTION)
+                                                        .isBefore(now))
+                                .<Action>map(each ->
+                                        new Action.RemoveResource(
+                                                each.kind(), each.name(), each.meta().version()))
+                                .toList());
+        if (!removals.isEmpty()) {
+            var _ = proposer.propose(removals); // repeated when the next node is removed
+        }
+    }
+}

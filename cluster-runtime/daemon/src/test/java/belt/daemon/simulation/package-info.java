@@ -1,0 +1,4 @@
+@NullMarked
+package belt.daemon.simulation;
+
+import org.jspecify.annotations.NullMarked;
