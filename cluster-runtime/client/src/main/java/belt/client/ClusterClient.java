@@ -839,6 +839,11 @@ public final class ClusterClient implements AutoCloseable {
         return "/belt/v1/claims/" + word(claim.volume()) + "?version=" + claim.version();
     }
 
+    /// The volumes on this node's own disk.
+    public DiskClient disk() {
+        return new DiskClient(wire, this::object);
+    }
+
     /// A volume of this node's engine.
     public Optional<JsonObject> findVolume(String name) {
         try {

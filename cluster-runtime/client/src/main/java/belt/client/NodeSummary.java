@@ -127,4 +127,9 @@ public record NodeSummary(
     public JsonObject spec() {
         return document.object("Spec");
     }
+
+    /// Whether the node supports volume identities. Always false while the leader does not.
+    public boolean knowsVolumes() {
+        return document.flag("Description", "BeltVolumes");
+    }
 }

@@ -1,5 +1,6 @@
 package belt.daemon;
 
+import belt.daemon.api.DaemonDisk;
 import belt.daemon.api.DaemonLogs;
 import belt.daemon.api.DaemonMetrics;
 import belt.daemon.api.DaemonNode;
@@ -13,6 +14,8 @@ import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiHandler;
 import belt.http.server.ApiServer;
 import belt.http.server.Listener;
+import belt.http.server.Router;
+import belt.http.swarm.node.NodeDiskApi;
 import belt.http.swarm.node.OwnInfo;
 import belt.model.NodeDescription;
 import belt.overlay.diagnosis.NodeDiagnosis;
@@ -71,23 +74,26 @@ record DaemonApi(
                         () -> runtime.description().engine(),
                         diagnosis,
                         config.tlsDir().resolve("server.pem"));
-        return DockerApi.of(
-                engine,
-                new DaemonNode(
-                        addresses,
-                        node,
+        Router router =
+                DockerApi.of(
+                        engine,
+                        new DaemonNode(
+                                addresses,
+                                node,
+                                clock,
+                                diagnosis,
+                                metrics,
+                                runtime::usedRanges,
+                                () -> runtime.description().engine()),
+                        new DaemonLogs(node, config.builtIn().logDir()),
+                        new LeaderForwarder(
+                                new ForwardingTls(config, identity),
+                                () -> node.leaderWait(config.timers().leaderWait())),
+                        own,
                         clock,
-                        diagnosis,
-                        metrics,
-                        runtime::usedRanges,
-                        () -> runtime.description().engine()),
-                new DaemonLogs(node, config.builtIn().logDir()),
-                new LeaderForwarder(
-                        new ForwardingTls(config, identity),
-                        () -> node.leaderWait(config.timers().leaderWait())),
-                own,
-                clock,
-                runtime.containerNetworks(node),
-                background);
+                        runtime.containerNetworks(node),
+                        background);
+        new NodeDiskApi(new DaemonDisk(runtime.volumes())).addTo(router);
+        return router;
     }
 }

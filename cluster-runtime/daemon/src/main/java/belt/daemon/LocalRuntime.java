@@ -15,6 +15,7 @@ import belt.agent.task.RuntimeExecutor;
 import belt.agent.task.StartLimiter;
 import belt.agent.timer.SharedTimer;
 import belt.agent.usage.TaskMeter;
+import belt.agent.volume.EngineVolumes;
 import belt.api.Message;
 import belt.daemon.api.DaemonNetworks;
 import belt.daemon.config.BuildVersion;
@@ -66,6 +67,7 @@ final class LocalRuntime implements NodeHost {
     private final Path stateDir;
     private final @Nullable DockerEngine engine;
     private final @Nullable NodeImages images;
+    private final @Nullable EngineVolumes volumes;
     private final SharedTimer timer = new SharedTimer();
     private final IngressForwarder forwarder = new IngressForwarder(timer);
     private final TunnelKeys tunnelKeys;
@@ -93,6 +95,7 @@ final class LocalRuntime implements NodeHost {
                 engine == null
                         ? null
                         : new NodeImages(engine, stateDir.resolve("images"), Clock.systemUTC());
+        this.volumes = engine == null ? null : new EngineVolumes(engine, Clock.systemUTC());
         this.tunnelKeys =
                 new TunnelKeys(stateDir.resolve("agent").resolve("tunnel-keys"), Clock.systemUTC());
         this.networks = onNetworks ? networks(config) : null;
@@ -141,6 +144,11 @@ final class LocalRuntime implements NodeHost {
     @Override
     public Optional<NodeImages> images() {
         return Optional.ofNullable(images);
+    }
+
+    @Override
+    public Optional<EngineVolumes> volumes() {
+        return Optional.ofNullable(volumes);
     }
 
     @Override

@@ -60,6 +60,11 @@ public final class DockerEngine implements AutoCloseable {
         return new EngineNetworks(api);
     }
 
+    /// Its volumes.
+    public VolumeCatalog volumes() {
+        return new VolumeCatalog(api);
+    }
+
     /// Its images.
     public EngineImages images() {
         return new EngineImages(api);

@@ -2,6 +2,7 @@ package belt.operations.api;
 
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
+import belt.client.DiskClient;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.client.OperatorSummary;
@@ -207,6 +208,11 @@ public record ApiChanges(ClusterClient client, Access access) {
     /// As {@link ClusterClient#removeClaim}.
     public void removeClaim(ClaimSummary seen) {
         changing("release volume " + seen.volume()).removeClaim(seen);
+    }
+
+    /// As {@link ClusterClient#disk}, for changes to the copies of a volume.
+    public DiskClient disk(String volume) {
+        return changing("change the copies of volume " + volume).disk();
     }
 
     /// As {@link ClusterClient#createVolume}.

@@ -3,14 +3,17 @@ package belt.operations.volume;
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.core.ClaimLabel;
 import belt.core.NaturalOrder;
 import belt.core.Nearest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A claim with what depends on it.
 ///
@@ -32,6 +35,26 @@ public record ClaimedVolume(
                                 claim,
                                 Optional.ofNullable(nodes.get(claim.nodeId())),
                                 claiming.stream().filter(claim::holds).toList()))
+                .toList();
+    }
+
+    /// A volume that has no claim yet, and is to be claimed for a node.
+    public static ClaimedVolume unclaimed(ClusterClient manager, String name, NodeSummary node) {
+        var claim = new ClaimSummary(name, 0, node.id(), node.hostname(), false, null, false);
+        return new ClaimedVolume(
+                claim,
+                Optional.of(node),
+                manager.services().stream().filter(claim::holds).toList());
+    }
+
+    /// The volumes that a service's task in a slot mounts or claims.
+    static List<String> usedBy(ServiceSummary service, long slot) {
+        return Stream.concat(
+                        ClaimLabel.written(service.labels()).stream(),
+                        service.spec().objects(ServiceField.container("Mounts")).stream()
+                                .filter(mount -> mount.text("Type").equals("volume"))
+                                .map(mount -> mount.text("Source")))
+                .map(name -> ClaimLabel.filled(name, service.name(), slot))
                 .toList();
     }
 

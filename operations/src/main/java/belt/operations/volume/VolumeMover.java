@@ -68,6 +68,11 @@ public final class VolumeMover {
         }
     }
 
+    /// Gives claims to a node without copying: their tasks get whatever it has under these names.
+    public void claim(List<ClaimedVolume> volumes, NodeSummary target) throws InterruptedException {
+        new VolumeHandover(context, volumes, target).run(Map::of);
+    }
+
     private NodeSummary requireNode(String name) throws InterruptedException {
         ClusterClient manager = apis.manager().client();
         return MachineNodes.find(manager.nodes(), name).orElseGet(() -> manager.requireNode(name));

@@ -30,6 +30,9 @@ public enum AgentProblem implements ProblemCode {
     RESOURCE_TAKEN(
             "agent.resource-taken",
             "Look at what the node has with belt node inspect, and at node-generic-resources in its daemon.json"),
+    VOLUME_COPY(
+            "agent.volume-copy",
+            "Fix the cause that the message names, then run the command again"),
     LEADER_AWAY("agent.leader-away", "Wait until the node shows as Ready in belt node ls"),
     WRONG_VOLUME(
             "agent.wrong-volume",

@@ -124,6 +124,7 @@ public final class ClaimReconciler {
                 }
             }
             if (!changed || round == MAX_ROUNDS) {
+                disk.expire(reply.claims());
                 return new Outcome(node, held, reply, failures);
             }
         }

@@ -1,10 +1,11 @@
 package belt.agent.volume;
 
 import belt.model.NodeVolumes;
+import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
+import java.util.Collection;
 
-/// The volumes on this node's disk. Every change is durable when its method returns, and can be
-/// repeated after a crash.
+/// The volumes on this node's disk. Every change is durable when its method returns, and can be repeated after a crash.
 public interface LocalVolumes {
     /// Leaves out anonymous volumes and those whose data is elsewhere: plugins, network file systems, tmpfs.
     NodeVolumes list() throws InterruptedException;
@@ -20,4 +21,9 @@ public interface LocalVolumes {
     /// @return whether the volume now has the identity; false if no complete staged copy has it
     /// @throws belt.core.BeltException.Conflict while a running container mounts the volume
     boolean activate(String volume, VolumeIdentity identity) throws InterruptedException;
+
+    /// Lets staged and retained copies age, and deletes the expired ones in the background. Call it periodically.
+    ///
+    /// @param claims just received from the leader; they include all claims that name this node
+    default void expire(Collection<VolumeClaim> claims) {}
 }

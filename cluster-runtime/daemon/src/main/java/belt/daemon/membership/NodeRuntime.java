@@ -4,7 +4,7 @@ import belt.agent.image.NodeImages;
 import belt.agent.network.LeaderDirectory;
 import belt.agent.task.Executor;
 import belt.agent.usage.TaskMeter;
-import belt.agent.volume.LocalVolumes;
+import belt.agent.volume.EngineVolumes;
 import belt.api.Message;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
@@ -51,11 +51,11 @@ public interface NodeRuntime {
         return Optional.empty();
     }
 
-    /// The volumes on its disk; empty on a node without an engine.
-    default Optional<? extends LocalVolumes> volumes() {
-        return Optional.empty();
-    }
-
     /// Applies the table of published ports.
     Consumer<Message.IngressTable> forwarder();
+
+    /// Empty on a node without an engine.
+    default Optional<EngineVolumes> volumes() {
+        return Optional.empty();
+    }
 }

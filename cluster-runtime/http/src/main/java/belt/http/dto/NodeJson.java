@@ -128,6 +128,7 @@ public final class NodeJson {
         o.textIfAny("BeltSite", description.site());
         o.textIfAny("BeltPublicAddr", description.publicAddress());
         o.flagIfTrue("BeltImages", description.features().contains(NodeDescription.IMAGES));
+        o.flagIfTrue("BeltVolumes", description.knowsVolumes());
         if (description.knowsSites()) {
             o.number("BeltMTU", description.mtu());
         }

@@ -1,0 +1,117 @@
+package belt.client;
+
+import belt.core.BeltException;
+import belt.model.CopyMetadata;
+import belt.model.InactiveCopy;
+import belt.model.NodeVolumes;
+import belt.model.StagedCopy;
+import belt.model.VolumeIdentity;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The volumes on one node's own disk, and their staged and retained copies.
+public final class DiskClient {
+
+    private final Wire wire;
+    private final Function<byte[], JsonObject> parser;
+
+    DiskClient(Wire wire, Function<byte[], JsonObject> parser) {
+        this.wire = wire;
+        this.parser = parser;
+    }
+
+    /// What the node has now; empty if its version cannot tell.
+    public Optional<NodeVolumes> volumes() {
+        return find("/belt/v1/volumes").map(VolumeDocuments::volumes);
+    }
+
+    /// Without their labels. None if the node's version does not manage copies.
+    public List<InactiveCopy> copies() {
+        return find("/belt/v1/volume-copies").stream()
+                .flatMap(reply -> reply.objects("Copies").stream())
+                .map(DiskClient::copy)
+                .toList();
+    }
+
+    /// Begins a copy, and discards earlier incomplete copies of the volume.
+    public StagedCopy stage(String volume, VolumeIdentity identity, Map<String, String> labels) {
+        JsonObject reply =
+                parser.apply(post(volume, "stage", body(identity).put(labels, "Labels")));
+        return new StagedCopy(reply.text("Directory"), reply.number("FreeBytes"));
+    }
+
+    /// Writes a staged copy to disk and marks it complete.
+    public void seal(String volume, VolumeIdentity identity) {
+        post(volume, "seal", body(identity));
+    }
+
+    /// Stages a retained copy under a new identity.
+    public void restage(String volume, String id, VolumeIdentity identity) {
+        post(volume, "restage", body(identity).put(id, "ID"));
+    }
+
+    /// Deletes a staged copy that no claim will name.
+    public void discard(String volume, VolumeIdentity identity) {
+        post(volume, "discard", body(identity));
+    }
+
+    /// Makes a sealed copy the volume's content, for clusters whose claims cannot carry identities yet.
+    public void activate(String volume, VolumeIdentity identity) {
+        post(volume, "activate", body(identity));
+    }
+
+    /// Turns the volume into a retained copy, provided that it has this identity.
+    public void retire(String volume, @Nullable VolumeIdentity identity) {
+        post(volume, "retire", body(identity));
+    }
+
+    public void removeCopy(String volume, String id) {
+        post(volume, "remove-copy", JsonObject.empty().put(id, "ID"));
+    }
+
+    private static JsonObject body(@Nullable VolumeIdentity identity) {
+        return VolumeDocuments.withIdentity(JsonObject.empty(), identity);
+    }
+
+    private Optional<JsonObject> find(String path) {
+        try {
+            return Optional.of(parser.apply(wire.ask("GET", path, new byte[0]).body()));
+        } catch (BeltException.NotFound _) {
+            return Optional.empty();
+        }
+    }
+
+    private byte[] post(String volume, String action, JsonObject body) {
+        return wire.ask(
+                        "POST",
+                        "/belt/v1/volumes/"
+                                + URLEncoder.encode(volume, StandardCharsets.UTF_8)
+                                + "/"
+                                + action,
+                        body.bytes())
+                .body();
+    }
+
+    private static InactiveCopy copy(JsonObject json) {
+        return new InactiveCopy(
+                json.text("ID"),
+                new CopyMetadata(
+                        json.text("Volume"),
+                        Map.of(),
+                        CopyMetadata.State.valueOf(json.text("State").toUpperCase(Locale.ROOT)),
+                        Instant.parse(json.text("CreatedAt")),
+                        VolumeDocuments.identity(json.object("Former")),
+                        VolumeDocuments.identity(json.object("Staged")),
+                        Duration.ofSeconds(json.number("AgeSeconds"))),
+                json.text("Directory"),
+                json.number("Size"));
+    }
+}

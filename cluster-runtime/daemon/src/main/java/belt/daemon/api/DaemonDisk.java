@@ -1,0 +1,74 @@
+package belt.daemon.api;
+
+import belt.agent.problem.AgentProblem;
+import belt.agent.volume.EngineVolumes;
+import belt.core.BeltException;
+import belt.http.swarm.node.NodeDisk;
+import belt.model.InactiveCopy;
+import belt.model.NodeVolumes;
+import belt.model.StagedCopy;
+import belt.model.VolumeIdentity;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Gives the API access to the node's volumes.
+///
+/// @param volumes empty on a node without an engine
+public record DaemonDisk(Optional<EngineVolumes> volumes) implements NodeDisk {
+    @Override
+    public NodeVolumes list() throws InterruptedException {
+        return volumes.isEmpty() ? NodeVolumes.NONE : volumes.get().list();
+    }
+
+    @Override
+    public List<InactiveCopy> copies() throws InterruptedException {
+        return volumes.isEmpty() ? List.of() : volumes.get().copies();
+    }
+
+    @Override
+    public StagedCopy stage(String volume, VolumeIdentity identity, Map<String, String> labels)
+            throws InterruptedException {
+        return require().stage(volume, identity, labels);
+    }
+
+    @Override
+    public void seal(String volume, VolumeIdentity identity) throws InterruptedException {
+        require().seal(volume, identity);
+    }
+
+    @Override
+    public void restage(String volume, String id, VolumeIdentity identity)
+            throws InterruptedException {
+        require().restage(volume, id, identity);
+    }
+
+    @Override
+    public void discard(String volume, VolumeIdentity identity) throws InterruptedException {
+        require().discard(volume, identity);
+    }
+
+    @Override
+    public boolean activate(String volume, VolumeIdentity identity) throws InterruptedException {
+        return require().activate(volume, identity);
+    }
+
+    @Override
+    public void retire(String volume, @Nullable VolumeIdentity identity)
+            throws InterruptedException {
+        require().retire(volume, identity);
+    }
+
+    @Override
+    public void remove(String volume, String id) throws InterruptedException {
+        require().remove(volume, id);
+    }
+
+    private EngineVolumes require() {
+        return volumes.orElseThrow(() ->
+                new BeltException.InvalidInput(
+                        AgentProblem.NO_ENGINE,
+                        "this node has no engine, so it cannot store volumes"));
+    }
+}

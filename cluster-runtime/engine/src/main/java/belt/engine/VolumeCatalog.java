@@ -1,0 +1,99 @@
+package belt.engine;
+
+import belt.core.BeltException;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The volumes of one engine.
+public final class VolumeCatalog {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private final EngineApi api;
+
+    VolumeCatalog(EngineApi api) {
+        this.api = api;
+    }
+
+    /// The directory in which the engine keeps its data.
+    public Path dataRoot() throws InterruptedException {
+        return Path.of(get("/info").path("DockerRootDir").asText());
+    }
+
+    public List<EngineVolume> list() throws InterruptedException {
+        var volumes = new ArrayList<EngineVolume>();
+        get("/volumes").path("Volumes").forEach(each -> volumes.add(volume(each)));
+        return volumes;
+    }
+
+    public Optional<EngineVolume> find(String name) throws InterruptedException {
+        try {
+            return Optional.of(volume(get("/volumes/" + EngineApi.encode(name))));
+        } catch (BeltException.NotFound _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Creates a volume of the driver `local`, or returns the existing volume with that name.
+    public EngineVolume create(String name, Map<String, String> labels, Map<String, String> options)
+            throws InterruptedException {
+        JsonNode body =
+                EngineApi.json()
+                        .valueToTree(Map.of("Name", name, "Labels", labels, "DriverOpts", options));
+        return volume(api.within(TIMEOUT, () -> api.post("/volumes/create", body)));
+    }
+
+    /// The names of the volumes that running, paused or restarting containers mount.
+    public Set<String> mounted() throws InterruptedException {
+        var names = new HashSet<String>();
+        for (JsonNode container : get("/containers/json")) {
+            container.path("Mounts").forEach(mount -> names.add(mount.path("Name").asText()));
+        }
+        return names;
+    }
+
+    /// Removes a volume, and the stopped task containers that refer to it.
+    ///
+    /// @throws BeltException.Conflict if another container refers to it
+    public void remove(String name) throws InterruptedException {
+        String filters =
+                EngineApi.json()
+                        .valueToTree(
+                                Map.of(
+                                        "volume",
+                                        List.of(name),
+                                        "label",
+                                        List.of("com.docker.swarm.task.id")))
+                        .toString();
+        for (JsonNode container :
+                get("/containers/json?all=1&filters=" + EngineApi.encode(filters))) {
+            api.delete("/containers/" + container.path("Id").asText() + "?v=1");
+        }
+        api.delete("/volumes/" + EngineApi.encode(name));
+    }
+
+    private JsonNode get(String path) throws InterruptedException {
+        return api.within(TIMEOUT, () -> api.get(path));
+    }
+
+    private static EngineVolume volume(JsonNode json) {
+        return new EngineVolume(
+                json.path("Name").asText(),
+                json.path("Driver").asText(),
+                Path.of(json.path("Mountpoint").asText()),
+                texts(json.path("Labels")),
+                texts(json.path("Options")));
+    }
+
+    private static Map<String, String> texts(JsonNode json) {
+        return json.properties().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().asText()));
+    }
+}

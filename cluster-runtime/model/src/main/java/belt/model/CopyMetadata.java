@@ -1,0 +1,70 @@
+package belt.model;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// What a node stores next to a staged or retained copy of a volume.
+///
+/// @param labels of the engine's volume, for when it has to be created
+/// @param former the identity that a retained copy had while it was the volume's content, if any
+/// @param staged the identity under which a claim can activate the copy, if any
+/// @param age how long the node has seen that no claim needs the copy, by its monotonic clock
+public record CopyMetadata(
+        String volume,
+        Map<String, String> labels,
+        State state,
+        Instant created,
+        @Nullable VolumeIdentity former,
+        @Nullable VolumeIdentity staged,
+        Duration age) {
+    /// How long a complete copy is kept.
+    public static final Duration RETENTION = Duration.ofDays(7);
+
+    public enum State {
+        /// It was the volume's content until a move or restore replaced it.
+        RETAINED,
+        /// It is complete and on disk, and has not been activated.
+        STAGED,
+        /// It is being written, or was abandoned.
+        INCOMPLETE
+    }
+
+    public CopyMetadata {
+        labels = Map.copyOf(labels);
+    }
+
+    public static CopyMetadata retained(
+            String volume,
+            Map<String, String> labels,
+            Instant now,
+            @Nullable VolumeIdentity former) {
+        return new CopyMetadata(volume, labels, State.RETAINED, now, former, null, Duration.ZERO);
+    }
+
+    public CopyMetadata withState(State other) {
+        return new CopyMetadata(volume, labels, other, created, former, staged, Duration.ZERO);
+    }
+
+    public CopyMetadata withStaged(@Nullable VolumeIdentity other) {
+        return new CopyMetadata(volume, labels, state, created, former, other, Duration.ZERO);
+    }
+
+    public CopyMetadata withAge(Duration other) {
+        return new CopyMetadata(volume, labels, state, created, former, staged, other);
+    }
+
+    /// The time until it expires.
+    public Duration remaining() {
+        Duration left = (state == State.INCOMPLETE ? Duration.ofDays(1) : RETENTION).minus(age);
+        return left.isNegative() ? Duration.ZERO : left;
+    }
+
+    /// Whether a claim for the copy's node may refer to it. A claim without an identity may refer to any complete copy.
+    public boolean isNamedBy(String claimedVolume, @Nullable VolumeIdentity identity) {
+        return state != State.INCOMPLETE
+                && volume.equals(claimedVolume)
+                && (identity == null || identity.equals(former) || identity.equals(staged));
+    }
+}
