@@ -184,10 +184,10 @@ class DeploymentsTest {
     void aVolumeThatIsClaimedLaterIsWhereItsTaskRuns() throws IOException {
         String file =
                 "services: {db: {image: hello, QUICK, volumes: ['data:/data']}}\nvolumes: {data: {%s}}";
-        deploy(0, file.formatted(""));
-        assertThat(run.err).contains("finds data empty", "x-belt: {claim: true}");
+        deploy(0, file.formatted("x-belt: {claim: false}"));
+        assertThat(nodes.api().claims()).isEmpty();
         deploy(0, file.formatted("x-belt: {claim: true}"));
-        assertThat(run.err).doesNotContain("finds data empty");
+
         assertThat(nodes.tasks().all()).hasSize(1);
         String node = nodes.tasks().all().getFirst().node();
         run.belt(0, "volume", "ls");
@@ -208,7 +208,7 @@ class DeploymentsTest {
                 0,
                 """
                 services: {db: {image: db, volumes: ["data:/data", "plain:/plain"], %s}}
-                volumes: {data: {x-belt: {claim: true}}, plain: {}}
+                volumes: {data: {x-belt: {claim: true}}, plain: {x-belt: {claim: false}}}
                 """
                         .formatted(QUICK));
         String holder = nodes.api().claims().getFirst().hostname();

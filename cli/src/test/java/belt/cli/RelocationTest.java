@@ -3,6 +3,7 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.hosts.ChangeGate.Change;
+import belt.client.ClaimSummary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("full")
 class RelocationTest {
     private static final String ON_WORKERS = "constraints: [node.role==worker]";
+    private static final String UNCLAIMED = "volumes: {data: {x-belt: {claim: false}}}";
     private static final String DB =
             "volumes: ['data:/data'], deploy: {placement: {" + ON_WORKERS + "}}";
 
@@ -39,13 +41,15 @@ class RelocationTest {
     private static void clear(HostedCluster cluster) {
         cluster.api().services().forEach(each -> cluster.api().removeService(each.id()));
         cluster.await("no task", () -> cluster.tasks().isEmpty());
+        cluster.api().claims().forEach(cluster.api()::removeClaim);
     }
 
     private static String deploy(HostedCluster cluster, String service) {
-        write(
-                cluster,
-                "shop.yaml",
-                "services: {db: {image: hello, " + service + "}}\nvolumes: {data: {}}\n");
+        return deploy(cluster, service, UNCLAIMED);
+    }
+
+    private static String deploy(HostedCluster cluster, String service, String volumes) {
+        write(cluster, "shop.yaml", "services: {db: {image: hello, " + service + "}}\n" + volumes);
         cluster.belt("stack deploy -d --resolve-image never -c shop.yaml shop");
         cluster.await(
                 "its tasks",
@@ -243,7 +247,8 @@ class RelocationTest {
                             "moved.yaml",
                             "name: shop\nservices: {db: {image: hello, "
                                     + DB.replace("worker", "manager")
-                                    + "}}\nvolumes: {data: {}}\n");
+                                    + "}}\n"
+                                    + UNCLAIMED);
                     write(
                             cluster,
                             "app.yaml",
@@ -307,7 +312,8 @@ class RelocationTest {
                             "away.yaml",
                             "services: {db: {image: hello, "
                                     + DB.replace("node.role==worker", "'" + away + "'")
-                                    + "}}\nvolumes: {data: {}}\n");
+                                    + "}}\n"
+                                    + UNCLAIMED);
                     assertThat(
                                     cluster.belt(
                                                     "stack deploy --plan --resolve-image never -c away.yaml shop")
@@ -324,5 +330,95 @@ class RelocationTest {
                             .contains("volume shop_data: " + left);
                     assertThat(cluster.tasks().values()).hasSize(1).doesNotContain(node);
                 });
+    }
+
+    @Test
+    void anUpgradeLetsAClaimedDatabaseWaitForItsNode(SharedCluster shared) throws Throwable {
+        shared.use(cluster -> {
+            clear(cluster);
+            String node = deploy(cluster, DB, "volumes: {data: {}}");
+            assertThat(cluster.belt("node upgrade --reboot").err)
+                    .contains("starts again when the node is back");
+            assertThat(cluster.tasks().values()).containsExactly(node);
+            clear(cluster);
+        });
+    }
+
+    @Test
+    void aDefaultClaimLeavesARemovedNodeOnlyIfTheRiskIsAccepted(SharedCluster shared)
+            throws Throwable {
+        shared.use(cluster -> {
+            clear(cluster);
+            deploy(
+                    cluster,
+                    "volumes: ['data:/data'], deploy: {restart_policy: {delay: 1ms}, placement: {"
+                            + ON_WORKERS
+                            + "}}",
+                    "volumes: {data: {}}");
+            for (String command :
+                    List.of(
+                            "node replace NODE " + cluster.spare(),
+                            "swarm leave NODE",
+                            "rm NODE")) {
+                String node = cluster.api().claims().getFirst().hostname();
+                String line = command.replace("NODE", node);
+                if (command.startsWith("rm")) {
+                    cluster.belt("service update --constraint-rm node.role==worker shop_db");
+                }
+                assertAsks(cluster, line, node);
+                assertThat(cluster.belt(10, line).err).contains("--move-volumes");
+                cluster.belt(line + " --accept-risk data-loss");
+                String next = cluster.api().claims().getFirst().hostname();
+                assertThat(next).isNotEqualTo(node);
+                cluster.await("the task on " + next, () -> cluster.tasks().containsValue(next));
+            }
+        });
+        shared.close();
+    }
+
+    @Test
+    void upClaimsTheVolumesOfBothKindsOfServices(SharedCluster shared) throws Throwable {
+        shared.use(cluster -> {
+            clear(cluster);
+            String leader = cluster.leader();
+            write(
+                    cluster,
+                    "claimed.yaml",
+                    "name: shop\nservices: {db: {image: hello, " + DB + "}}\nvolumes: {data: {}}");
+            String file =
+                    """
+                    cluster: demo
+                    provider: hosted
+                    machines: [{name: %s, role: manager, size: %s}]
+                    compose: claimed.yaml
+                    services: {own: {image: hello, volumes: ['rows:/rows'], EXTRA}}
+                    """
+                            .formatted(
+                                    leader,
+                                    cluster.belt("ls " + leader + " -o template={{size}}")
+                                            .out
+                                            .strip());
+            write(cluster, "both.yaml", file.replace("EXTRA", ON_WORKERS));
+            assertThat(cluster.belt("up --plan both.yaml").out)
+                    .containsPattern("\\+ claim +rows")
+                    .containsPattern("\\+ claim +shop_data");
+            cluster.belt("up both.yaml");
+            assertThat(cluster.api().claims())
+                    .extracting(ClaimSummary::volume)
+                    .containsExactly("rows", "shop_data");
+            assertThat(cluster.belt("up both.yaml").out).contains("nothing to do");
+
+            write(cluster, "both.yaml", file.replace("EXTRA", "constraints: [node.role==manager]"));
+            assertThat(cluster.belt(10, "up both.yaml").err).contains("belt volume move rows");
+            cluster.belt("up --accept-risk data-loss both.yaml");
+            assertThat(cluster.api().claims().getFirst().hostname()).isIn(cluster.managers());
+
+            write(cluster, "both.yaml", file.replace("EXTRA", "labels: {belt.claims: ''}"));
+            cluster.belt("up both.yaml");
+            assertThat(cluster.api().claims())
+                    .extracting(ClaimSummary::volume)
+                    .containsExactly("shop_data");
+            clear(cluster);
+        });
     }
 }

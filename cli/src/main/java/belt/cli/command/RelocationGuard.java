@@ -4,11 +4,18 @@ import belt.operations.invocation.Risk;
 import belt.operations.invocation.Risks;
 import belt.operations.plan.PlannedChange;
 import belt.operations.relocation.Relocation;
+import belt.operations.volume.ClaimReassigner;
+import java.util.function.Predicate;
 
 /// Tells the operator what a change of nodes does to tasks and their data, before the change and in its plan.
 public record RelocationGuard(Call call, Relocation relocation) {
     /// Names volumes and tasks. By itself for a command that asks for a risk anyway, or asks as little as Docker does.
+    ///
+    /// @throws belt.core.BeltException.Refused if a new spec excludes the node of a claim
     public void show() {
+        if (!relocation.conflicts().isEmpty()) {
+            throw relocation.conflicts().getFirst().refusal();
+        }
         for (PlannedChange each : relocation.planned()) {
             if (call.planning()) {
                 call.out().plan(each);
@@ -16,6 +23,11 @@ public record RelocationGuard(Call call, Relocation relocation) {
                 call.out().warn(each.kind() + " " + each.name() + ": " + each.detail());
             }
         }
+        relocation.reassignments().stream()
+                .filter(each -> each.from().ready())
+                .map(Relocation.Reassignment::alternative)
+                .distinct()
+                .forEach(command -> call.out().warn("to keep the data, move it first: " + command));
         if (!relocation.doubt().isEmpty()) {
             call.out().warn(relocation.doubt());
         }
@@ -54,5 +66,27 @@ public record RelocationGuard(Call call, Relocation relocation) {
                     .findLoss()
                     .ifPresent(loss -> Risks.accept(call.invocation(), loss, Risk.DATA_LOSS));
         }
+    }
+
+    /// For changes of services, which ask for the risk only if a claimed volume would stay behind.
+    public void confirmUpdate() {
+        show();
+        if (!relocation.reassignments().isEmpty()) {
+            ask();
+        }
+    }
+
+    /// Carries out the reassignments of claims that the operator has accepted.
+    public void reassignClaims() throws InterruptedException {
+        reassignClaims(_ -> true);
+    }
+
+    /// @param node selects the nodes that lose their claims, by name
+    public void reassignClaims(Predicate<String> node) throws InterruptedException {
+        new ClaimReassigner(call.invocation(), call.apis())
+                .run(
+                        relocation.reassignments().stream()
+                                .filter(each -> node.test(each.from().hostname()))
+                                .toList());
     }
 }

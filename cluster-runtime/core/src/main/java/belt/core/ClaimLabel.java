@@ -2,6 +2,7 @@ package belt.core;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,6 +14,9 @@ public final class ClaimLabel {
 
     /// Lists the claimed volumes that a task and its replacement may have open at the same time.
     public static final String OVERLAP = "belt.claims.overlap";
+
+    /// Lists the volumes of {@link #NAME} that belt claimed by default. Only clients read it.
+    public static final String DEFAULT = "belt.claims.default";
 
     private static final Pattern SLOT = Pattern.compile("\\{\\{-?\\s*\\.Task\\.Slot\\s*-?}}");
     private static final Pattern SERVICE = Pattern.compile("\\{\\{-?\\s*\\.Service\\.Name\\s*-?}}");
@@ -28,6 +32,17 @@ public final class ClaimLabel {
     /// The names in {@link #OVERLAP}, with templates.
     public static List<String> overlapping(Map<String, String> labels) {
         return split(labels.get(OVERLAP));
+    }
+
+    /// The names in {@link #DEFAULT}, with templates.
+    public static List<String> byDefault(Map<String, String> labels) {
+        return split(labels.get(DEFAULT));
+    }
+
+    /// A name with the service's name filled in. The slot remains a template, in a single spelling.
+    public static String forService(String written, String service) {
+        return SLOT.matcher(SERVICE.matcher(written).replaceAll(Matcher.quoteReplacement(service)))
+                .replaceAll("{{.Task.Slot}}");
     }
 
     private static List<String> split(@Nullable String text) {

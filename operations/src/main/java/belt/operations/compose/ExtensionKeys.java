@@ -60,7 +60,14 @@ final class ExtensionKeys {
                             "schedule", ExtensionKeys::schedule));
 
     static final Shape VOLUME =
-            Shape.keys(Map.of("claim", Shape.FLAG, "backup", ExtensionKeys::backup));
+            Shape.keys(
+                    Map.of(
+                            "claim",
+                            Shape.FLAG,
+                            "overlap",
+                            Shape.FLAG,
+                            "backup",
+                            ExtensionKeys::backup));
 
     private ExtensionKeys() {}
 

@@ -1,5 +1,6 @@
 package belt.operations.power;
 
+import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
@@ -7,6 +8,7 @@ import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.operations.api.Apis;
+import belt.operations.api.Polling;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.cluster.NodeLabels;
 import belt.operations.invocation.RequestProblem;
@@ -14,9 +16,12 @@ import belt.operations.invocation.Risk;
 import belt.operations.join.NodeChanges;
 import belt.operations.relocation.Forecast;
 import belt.operations.relocation.Relocation;
+import belt.operations.relocation.ServiceVolumes;
 import belt.operations.service.ServiceProblem;
 import belt.operations.service.StallDetector;
+import belt.operations.volume.ClaimReassigner;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -84,7 +89,11 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
         if (nodes.isEmpty()) {
             return;
         }
-        Relocation now = Forecast.of(apis.manager().client()).drain(nodes).result().beyond(agreed);
+        Relocation now =
+                Forecast.of(apis.manager().client())
+                        .inTurn(List.of(nodes), Evacuation::availabilityAfter)
+                        .result()
+                        .beyond(agreed);
         Optional<BeltException> refusal = now.findRefusal();
         if (refusal.isPresent()) {
             throw refusal.get();
@@ -113,6 +122,12 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
     /// Demotes a node if need be, moves its tasks away, and takes it out of the cluster. The operator has been told of tasks
     /// that have no other place: they are not waited for.
     public void remove(String nodeId, boolean isManager) throws InterruptedException {
+        remove(nodeId, isManager, List.of());
+    }
+
+    /// @param reassignments carried out while the node is still in the cluster, so that an interrupted command finds them again
+    void remove(String nodeId, boolean isManager, List<Relocation.Reassignment> reassignments)
+            throws InterruptedException {
         var nodes = new NodeChanges(clusterContext, apis);
         if (isManager) {
             nodes.setRole(nodeId, false);
@@ -132,6 +147,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
             clusterContext.out().warn(String.valueOf(e.getMessage()));
             await(ids, Map.of());
         }
+        new ClaimReassigner(clusterContext, apis).runAndWait(reassignments);
         nodes.remove(node);
     }
 
@@ -154,14 +170,81 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
         }
     }
 
-    /// How many tasks the services that run on these nodes have; not those with a task on every node.
+    /// How many tasks the services that run on these nodes have; not those with a task on every node, nor tasks that
+    /// wait for a volume on these nodes.
     private static Map<String, Long> running(ClusterClient client, Set<String> ids) {
-        Set<String> here =
-                on(client, ids).stream().map(TaskSummary::serviceId).collect(Collectors.toSet());
+        List<TaskSummary> tasks = on(client, ids);
+        Set<String> claimed = claimedOn(client, ids);
+        Set<String> here = tasks.stream().map(TaskSummary::serviceId).collect(Collectors.toSet());
         return client.services().stream()
                 .filter(service -> here.contains(service.id()))
                 .filter(service -> service.mode().equals("replicated"))
-                .collect(Collectors.toMap(ServiceSummary::id, ServiceSummary::running));
+                .collect(
+                        Collectors.toMap(
+                                ServiceSummary::id,
+                                service ->
+                                        service.running() - countUsers(service, tasks, claimed)));
+    }
+
+    private static Set<String> claimedOn(ClusterClient client, Set<String> ids) {
+        return client.claims().stream()
+                .filter(claim -> ids.contains(claim.nodeId()))
+                .map(ClaimSummary::volume)
+                .collect(Collectors.toSet());
+    }
+
+    private static long countUsers(
+            ServiceSummary service, List<TaskSummary> tasks, Set<String> volumes) {
+        var used = new ServiceVolumes(service.spec());
+        return tasks.stream()
+                .filter(task -> task.serviceId().equals(service.id()))
+                .filter(task -> !Collections.disjoint(volumes, used.usedIn(task.slot())))
+                .count();
+    }
+
+    /// The number of running tasks, by service id, of the services that have claimed volumes on these nodes.
+    Map<String, Long> runningWithClaims(List<NodeSummary> nodes) throws InterruptedException {
+        if (nodes.isEmpty()) {
+            return Map.of();
+        }
+        ClusterClient client = apis.manager().client();
+        Set<String> claimed =
+                claimedOn(
+                        client,
+                        nodes.stream()
+                                .filter(node -> availabilityAfter(node).equals("active"))
+                                .map(NodeSummary::id)
+                                .collect(Collectors.toSet()));
+        // an interrupted run has stopped the tasks already
+        boolean resumed = nodes.stream().anyMatch(Evacuation::isMarked);
+        return client.services().stream()
+                .filter(service -> service.mode().equals("replicated"))
+                .filter(service ->
+                        claimed.stream().anyMatch(new ServiceVolumes(service.spec())::uses))
+                .collect(
+                        Collectors.toMap(
+                                ServiceSummary::id,
+                                service -> resumed ? service.desired() : service.running()));
+    }
+
+    /// Waits until tasks are back on their volumes, so that the next batch does not stop a second replica of a database.
+    ///
+    /// @param before from {@link #runningWithClaims}
+    void awaitReturn(Map<String, Long> before) throws InterruptedException {
+        if (!before.isEmpty()) {
+            new Polling(clusterContext)
+                    .require(
+                            "the tasks with claimed volumes run again",
+                            ServiceProblem.NO_ROOM,
+                            () ->
+                                    apis.manager().client().services().stream()
+                                            .allMatch(service ->
+                                                    service.running()
+                                                            >= Math.min(
+                                                                    service.desired(),
+                                                                    before.getOrDefault(
+                                                                            service.id(), 0L))));
+        }
     }
 
     private static List<TaskSummary> on(ClusterClient client, Set<String> ids) {

@@ -148,7 +148,8 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     /// @param old the node that leaves
     /// @param next the machine that takes its place
     /// @param moves of its volumes to that machine
-    public void run(NodeSummary old, Machine next, List<VolumeMove> moves)
+    /// @param agreed what the operator was told about tasks and their data
+    public void run(NodeSummary old, Machine next, List<VolumeMove> moves, Relocation agreed)
             throws InterruptedException {
         Apis apis = Apis.of(clusterContext);
         var nodes = new NodeChanges(clusterContext, apis);
@@ -181,7 +182,8 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
                         _ -> {
                             progress.state(old.hostname(), "moving its tasks");
                             new VolumeMover(clusterContext).run(moves);
-                            new Evacuation(clusterContext, apis).remove(old.id(), old.manager());
+                            new Evacuation(clusterContext, apis)
+                                    .remove(old.id(), old.manager(), agreed.reassignments());
                         },
                         _ -> finish(apis, nodes, old.hostname(), next)));
     }

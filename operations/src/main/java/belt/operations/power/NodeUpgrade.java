@@ -4,6 +4,7 @@ import belt.client.NodeSummary;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.Progress;
+import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.power.NodeUpgradePlan.Scope;
 import belt.operations.power.NodeUpgradePlan.Step;
@@ -12,6 +13,7 @@ import belt.operations.ssh.ClusterSsh;
 import belt.provider.Machine;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -55,7 +57,10 @@ public record NodeUpgrade(
         var members = new MemberSteps(clusterContext, progress);
         var machines = new MachineSteps(clusterContext, new StageProgress(progress));
         RollingOperation.Step packages = each -> reboots.addAll(upgradePackages(upgraded, each));
+        var evacuation = new Evacuation(clusterContext, Apis.of(clusterContext));
+        var waiting = new HashMap<String, Long>();
         return List.of(
+                _ -> waiting.putAll(evacuation.runningWithClaims(moving)),
                 members.drain(moving, agreed),
                 machines.power(
                         PowerChange.START, "starting", each -> stopped.contains(each.name())),
@@ -63,6 +68,12 @@ public record NodeUpgrade(
                 machines.reboot(each -> reboots.contains(each.name())),
                 machines.updateDaemon(_ -> true),
                 members.undrain(moving),
+                each -> {
+                    if (moving.stream()
+                            .allMatch(node -> each.findProblem(node.hostname()).isEmpty())) {
+                        evacuation.awaitReturn(waiting);
+                    }
+                },
                 this::report);
     }
 

@@ -7,12 +7,15 @@ import belt.client.NodeSummary;
 import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
+import belt.core.NaturalOrder;
+import belt.model.NodeVolumes;
+import belt.model.VolumeIdentity;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +27,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Plays a change through on a copy of the cluster's state, to find the data that stays behind and the tasks that have no other place.
 /// Only reads. Not thread-safe.
@@ -32,6 +36,8 @@ import java.util.stream.Stream;
 /// Relocation relocation = Forecast.of(client).drain(nodes).result();
 /// ```
 public final class Forecast {
+    private static final String NO_RESTART = "its restart condition is none";
+
     private final Map<String, PlannedNode> nodes = new LinkedHashMap<>();
     private final Map<String, ServiceSummary> services = new LinkedHashMap<>();
     private final TaskPlaces tasks;
@@ -48,15 +54,23 @@ public final class Forecast {
     /// Those whose tasks may no longer meet their constraints.
     private final Set<String> changed = new LinkedHashSet<>();
 
-    /// By their volumes' names.
-    private final Map<String, ClaimSummary> claims = new HashMap<>();
-
+    private final ClusterClient client;
+    private final ForecastClaims claims;
+    private @Nullable Map<String, NodeVolumes> reports;
     private boolean movesVolumes;
+    private boolean reassignsClaims;
+
+    /// The drained nodes that become active again before the command ends.
+    private final Set<String> temporary = new HashSet<>();
+
+    private final List<Relocation.Reassignment> reassignments = new ArrayList<>();
+    private final List<Relocation.Conflict> conflicts = new ArrayList<>();
 
     private final Set<Relocation.Data> data = new LinkedHashSet<>();
     private final List<Relocation.Stranded> stranded = new ArrayList<>();
 
     private Forecast(ClusterClient client) {
+        this.client = client;
         tasks = new TaskPlaces(client);
         scheduling = new Scheduling(client, tasks);
         for (NodeSummary node : client.nodes()) {
@@ -69,11 +83,12 @@ public final class Forecast {
                 scheduling.alter(node.id());
             }
         }
-        client.claims().forEach(claim -> claims.put(claim.volume(), claim));
+
         for (ServiceSummary service : client.services()) {
             services.put(service.id(), service);
             scheduling.put(service.id(), service.spec());
         }
+        claims = new ForecastClaims(client.claims(), services.values());
     }
 
     /// @param client a manager's
@@ -94,6 +109,9 @@ public final class Forecast {
             List<List<NodeSummary>> groups, Function<NodeSummary, String> availability) {
         tasks.read("node", groups.stream().flatMap(List::stream).map(NodeSummary::id).toList());
         for (List<NodeSummary> group : groups) {
+            group.stream()
+                    .filter(node -> availability.apply(node).equals("active"))
+                    .forEach(node -> temporary.add(node.id()));
             drain(group).settle();
             for (NodeSummary node : group) {
                 scheduling.alter(node.id());
@@ -108,6 +126,24 @@ public final class Forecast {
     /// The claimed volumes of drained nodes go along with their tasks.
     public Forecast movingVolumes(boolean moves) {
         movesVolumes = moves;
+        return this;
+    }
+
+    /// Default claims go to another node, without their data, if their tasks cannot stay. The removal of a node always has this effect.
+    public Forecast reassigningClaims() {
+        reassignsClaims = true;
+        return this;
+    }
+
+    /// The claim on a volume is removed.
+    public Forecast releaseClaim(String volume) {
+        claims.release(volume);
+        return this;
+    }
+
+    /// A service is created.
+    public Forecast addService(JsonObject spec) {
+        changed.addAll(claims.put(spec));
         return this;
     }
 
@@ -146,7 +182,9 @@ public final class Forecast {
         ServiceSummary service = services.get(id);
         if (service != null) {
             Placement before = scheduling.of(id);
-            scheduling.put(id, change.apply(service.spec()));
+            JsonObject spec = change.apply(service.spec());
+            scheduling.put(id, spec);
+            changed.addAll(claims.put(spec));
             if (!before.equals(scheduling.of(id))) {
                 scheduling.alter(id);
                 tasks.read("service", List.of(id));
@@ -162,7 +200,10 @@ public final class Forecast {
 
     /// A service is removed: its tasks need no place.
     public Forecast removeService(String id) {
-        services.remove(id);
+        ServiceSummary service = services.remove(id);
+        if (service != null) {
+            claims.removeService(service.name());
+        }
         scheduling.remove(id);
         return this;
     }
@@ -170,7 +211,7 @@ public final class Forecast {
     /// What all of it comes to.
     public Relocation result() {
         settle();
-        return new Relocation(List.copyOf(data), stranded, "");
+        return new Relocation(List.copyOf(data), stranded, reassignments, conflicts, "");
     }
 
     /// Moves the tasks for the changes so far; further changes happen after that.
@@ -188,14 +229,22 @@ public final class Forecast {
             if (removed.contains(node.key())) {
                 abandon(node);
             }
+            if (!movesVolumes) {
+                claims.groupsOn(node).forEach(group -> settleClaims(group, node, open));
+            }
             evicted(node)
                     .forEach((service, own) -> {
-                        if (!movesVolumes
-                                && claims.values().stream()
-                                        .anyMatch(claim ->
-                                                claim.nodeId().equals(node.key())
-                                                        && claim.holds(service))) {
-                            strand(service, own, node, Relocation.CLAIMED);
+                        List<TaskSummary> bound =
+                                own.stream()
+                                        .filter(task ->
+                                                !movesVolumes
+                                                        && claims.binds(service.name(), task, node))
+                                        .toList();
+                        if (!bound.isEmpty()) {
+                            strand(service, bound, node, whyBound(service, node, open));
+                            own.removeAll(bound);
+                        }
+                        if (own.isEmpty()) {
                             return;
                         }
                         // a task that waits goes to whichever node has room first
@@ -211,6 +260,118 @@ public final class Forecast {
         changed.clear();
         drained.clear();
         removed.clear();
+    }
+
+    /// Reassigns default claims whose services all have to leave their node, and records a conflict for other claims that a new spec excludes.
+    private void settleClaims(VolumeGroup group, PlannedNode node, List<PlannedNode> open) {
+        boolean evicted =
+                drained.contains(node.key())
+                        || group.services().stream()
+                                .noneMatch(each -> Placement.of(each.spec()).allows(node));
+        List<PlannedNode> candidates =
+                open.stream()
+                        .filter(group::allows)
+                        .sorted(
+                                Comparator.comparing((PlannedNode each) -> each.present() != null)
+                                        .thenComparingInt(each -> claims.on(each).size())
+                                        .thenComparing(PlannedNode::name, NaturalOrder.INSTANCE))
+                        .toList();
+        Optional<Relocation.Conflict> conflict =
+                claims.findConflict(
+                        group, node, candidates.isEmpty() ? "NODE" : candidates.getFirst().name());
+        boolean required = removed.contains(node.key()) || conflict.isPresent();
+        if (evicted && (required || reassignsClaims) && group.isClaimedByDefault()) {
+            Map<TaskSummary, ServiceSummary> users = tasksOf(group, node);
+            for (PlannedNode target : candidates) {
+                if ((required || !users.isEmpty()) && tryMove(users, target)) {
+                    reassign(group, users, node, target);
+                    return;
+                }
+            }
+        }
+        conflict.ifPresent(conflicts::add);
+    }
+
+    /// The tasks that use a group's volumes, or wait for them.
+    private Map<TaskSummary, ServiceSummary> tasksOf(VolumeGroup group, PlannedNode node) {
+        var users = new LinkedHashMap<TaskSummary, ServiceSummary>();
+        for (ServiceSummary service : services.values()) {
+            if (group.serviceNames().contains(service.name())) {
+                tasks.read("service", List.of(service.id()));
+                Stream.concat(tasks.live(node.key()).stream(), tasks.live("").stream())
+                        .filter(task -> task.serviceId().equals(service.id()))
+                        .filter(task -> claims.binds(service.name(), task, node))
+                        .forEach(task -> users.put(task, service));
+            }
+        }
+        return users;
+    }
+
+    /// Moves all tasks, or none.
+    private boolean tryMove(Map<TaskSummary, ServiceSummary> users, PlannedNode target) {
+        var moved = new ArrayList<TaskSummary>();
+        for (var user : users.entrySet()) {
+            if (neverRestarts(user.getValue())
+                    || scheduling.findObstacle(user.getValue(), target).isPresent()) {
+                moved.forEach(task -> tasks.move(task, target.key(), task.nodeId()));
+                return false;
+            }
+            tasks.move(user.getKey(), user.getKey().nodeId(), target.key());
+            moved.add(user.getKey());
+        }
+        return true;
+    }
+
+    private void reassign(
+            VolumeGroup group,
+            Map<TaskSummary, ServiceSummary> users,
+            PlannedNode node,
+            PlannedNode target) {
+        users.forEach((task, service) -> leaveData(service, task, node));
+        for (String volume : group.volumes()) {
+            group.services().stream()
+                    .filter(each -> each.uses(volume))
+                    .forEach(each ->
+                            data.add(
+                                    new Relocation.Data(
+                                            new LocalMount("volume", volume),
+                                            each.service(),
+                                            node.name())));
+        }
+        String alternative =
+                drained.contains(node.key())
+                        ? "belt node drain --move-volumes " + node.name()
+                        : "belt volume move " + group.volumes().getFirst() + " " + target.name();
+        reassignments.add(
+                new Relocation.Reassignment(
+                        group.volumes(),
+                        users.values().stream()
+                                .filter(each -> !each.isJob())
+                                .map(ServiceSummary::name)
+                                .distinct()
+                                .toList(),
+                        Objects.requireNonNull(node.present()),
+                        target.name(),
+                        alternative));
+    }
+
+    /// Why tasks with claimed volumes stop. A default claim is not the reason if the service's constraints allow no other node either.
+    private String whyBound(ServiceSummary service, PlannedNode node, List<PlannedNode> open) {
+        if (neverRestarts(service)) {
+            return NO_RESTART;
+        }
+        if (temporary.contains(node.key())) {
+            return Relocation.WAITS;
+        }
+        Placement placement = scheduling.of(service.id());
+        boolean byDefault =
+                claims.groupsOn(node).stream()
+                        .anyMatch(group ->
+                                group.serviceNames().contains(service.name())
+                                        && group.isClaimedByDefault());
+        return byDefault && open.stream().noneMatch(placement::allows)
+                ? exclusion(placement, open)
+                : Relocation.CLAIMED;
     }
 
     private List<PlannedNode> planned(Set<String> keys) {
@@ -243,9 +404,8 @@ public final class Forecast {
             PlannedNode from,
             List<PlannedNode> open) {
         Placement placement = scheduling.of(service.id());
-        if (service.mode().equals("replicated")
-                && service.spec().text(ServiceField.RESTART.path("Condition")).equals("none")) {
-            strand(service, own, from, "its restart condition is none");
+        if (neverRestarts(service)) {
+            strand(service, own, from, NO_RESTART);
             return;
         }
         var left = new ArrayDeque<>(own);
@@ -274,6 +434,11 @@ public final class Forecast {
                 reason.isEmpty() ? exclusion(placement, open) : reason);
     }
 
+    private static boolean neverRestarts(ServiceSummary service) {
+        return service.mode().equals("replicated")
+                && service.spec().text(ServiceField.RESTART.path("Condition")).equals("none");
+    }
+
     /// The constraint that the fewest of these nodes meet.
     private static String exclusion(Placement placement, Collection<PlannedNode> others) {
         return placement.constraints().stream()
@@ -286,8 +451,8 @@ public final class Forecast {
 
     /// A node that leaves takes along what ended tasks have written, and the only place of services that have no task now.
     private void abandon(PlannedNode node) {
-        for (ClaimSummary claim : claims.values()) {
-            if (claim.nodeId().equals(node.key()) && !movesVolumes) {
+        for (ClaimSummary claim : claims.on(node)) {
+            if (!movesVolumes) {
                 String user =
                         services.values().stream()
                                 .filter(claim::holds)
@@ -353,10 +518,29 @@ public final class Forecast {
 
     /// Whether a volume has left a node, or will.
     private boolean isMoved(LocalMount mount, ServiceSummary service, PlannedNode node) {
-        ClaimSummary claim = claims.get(mount.source());
-        return claim != null
-                && claim.holds(service)
-                && (movesVolumes || !claim.nodeId().equals(node.key()));
+        return claims.find(mount.source())
+                .filter(claim -> claim.holds(service))
+                .filter(claim ->
+                        claim.nodeId().equals(node.key())
+                                ? movesVolumes
+                                : !hasOtherData(node, claim))
+                .isPresent();
+    }
+
+    /// Whether a node still has the data that a claim left behind when it was reassigned without a copy.
+    private boolean hasOtherData(PlannedNode node, ClaimSummary claim) {
+        if (reports == null) {
+            reports = client.reportedVolumes();
+        }
+        VolumeIdentity claimed = claim.identity();
+        return claimed != null
+                && reports.getOrDefault(node.key(), NodeVolumes.NONE)
+                        .find(claim.volume())
+                        .filter(copy -> !copy.empty())
+                        .filter(copy ->
+                                copy.identity() == null
+                                        || !copy.identity().id().equals(claimed.id()))
+                        .isPresent();
     }
 
     private static Stream<LocalMount> mounts(
@@ -376,8 +560,7 @@ public final class Forecast {
     ///
     /// @param specs service's id → its new spec
     public static Relocation ofServices(ClusterClient client, Map<String, JsonObject> specs) {
-        if (specs.values().stream()
-                .allMatch(spec -> LocalMount.in(spec.object(ServiceField.task())).isEmpty())) {
+        if (specs.values().stream().noneMatch(Forecast::keepsData)) {
             return Relocation.NONE;
         }
         return of(client).changeServices(specs).result();
@@ -387,5 +570,11 @@ public final class Forecast {
     public Forecast changeServices(Map<String, JsonObject> specs) {
         specs.forEach((id, spec) -> changeService(id, _ -> spec));
         return this;
+    }
+
+    /// Whether the tasks of a service have data on their nodes.
+    public static boolean keepsData(JsonObject spec) {
+        return !LocalMount.in(spec.object(ServiceField.task())).isEmpty()
+                || !new ServiceVolumes(spec).listed().isEmpty();
     }
 }

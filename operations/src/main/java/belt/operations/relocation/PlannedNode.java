@@ -34,7 +34,7 @@ public record PlannedNode(
     }
 
     /// Its id; its name while it has none.
-    String key() {
+    public String key() {
         return present == null ? name : present.id();
     }
 

@@ -1,5 +1,6 @@
 package belt.operations.relocation;
 
+import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
 import belt.operations.invocation.Risks;
@@ -17,13 +18,52 @@ import java.util.stream.Stream;
 ///
 /// @param data what stays behind
 /// @param stranded services whose tasks have no other place
-/// @param doubt why neither is known; empty if they are
-public record Relocation(List<Data> data, List<Stranded> stranded, String doubt) {
+/// @param reassignments default claims that go to another node without their data
+/// @param conflicts new specs that exclude the node of a claim
+/// @param doubt why none of this is known; empty if it is
+public record Relocation(
+        List<Data> data,
+        List<Stranded> stranded,
+        List<Reassignment> reassignments,
+        List<Conflict> conflicts,
+        String doubt) {
     /// No task is concerned.
-    public static final Relocation NONE = new Relocation(List.of(), List.of(), "");
+    public static final Relocation NONE =
+            new Relocation(List.of(), List.of(), List.of(), List.of(), "");
 
     /// Why a task that stays with its volumes has no other place.
     static final String CLAIMED = "its volumes are claimed there";
+
+    /// The same when the node comes back before the command ends.
+    static final String WAITS = "stops, and starts again when the node is back";
+
+    /// Default claims that go to another node without their data.
+    ///
+    /// @param services those that start again there
+    /// @param to the node's name; its machine may not have joined yet
+    /// @param alternative the command that takes the data along
+    public record Reassignment(
+            List<String> volumes,
+            List<String> services,
+            NodeSummary from,
+            String to,
+            String alternative) {}
+
+    /// A new constraint that excludes the node on which a volume of the service is claimed.
+    ///
+    /// @param target the node to suggest for the volume
+    public record Conflict(
+            String service, String constraint, String volume, String node, String target) {
+        public BeltException refusal() {
+            return new BeltException.Refused(
+                            ServiceProblem.NO_ROOM,
+                            "service %s could not run: volume %s is claimed on %s, which does not meet the constraint %s"
+                                    .formatted(service, volume, node, constraint))
+                    .withDetail(
+                            "nothing was changed. Move the volume first; if the current constraints exclude the new node, remove them before the move")
+                    .withRemedy("belt volume move " + volume + " " + target);
+        }
+    }
 
     /// Data that a service has on a node and will not have elsewhere.
     ///
@@ -87,11 +127,15 @@ public record Relocation(List<Data> data, List<Stranded> stranded, String doubt)
     public Relocation {
         data = List.copyOf(data);
         stranded = List.copyOf(stranded);
+        reassignments = List.copyOf(reassignments);
+        conflicts = List.copyOf(conflicts);
     }
 
     /// For nodes of which no manager can tell.
     public static Relocation unknown(Collection<String> nodes, String why) {
         return new Relocation(
+                List.of(),
+                List.of(),
                 List.of(),
                 List.of(),
                 "cannot find out which volumes and tasks are on "
@@ -135,6 +179,7 @@ public record Relocation(List<Data> data, List<Stranded> stranded, String doubt)
     /// Why a command that waits until tasks run elsewhere must not begin.
     public Optional<BeltException> findRefusal() {
         return stranded.stream()
+                .filter(each -> !each.reason().equals(WAITS))
                 .findFirst()
                 .map(first ->
                         new BeltException.Refused(
@@ -157,6 +202,8 @@ public record Relocation(List<Data> data, List<Stranded> stranded, String doubt)
         return new Relocation(
                 data.stream().filter(each -> !named.contains(each.service())).toList(),
                 stranded,
+                reassignments,
+                conflicts,
                 doubt);
     }
 }

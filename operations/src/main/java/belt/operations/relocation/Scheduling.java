@@ -85,11 +85,13 @@ final class Scheduling {
             // the best one last: a machine that was made again shares its name with a node that is
             // down
             for (NodeVerdict each : client.placement(service).reversed()) {
-                if (each.obstacles().isEmpty()) {
-                    obstacles.remove(each.hostname());
-                } else {
-                    obstacles.put(each.hostname(), each.obstacles().getFirst().summary());
-                }
+                // the forecast follows claims itself
+                each.obstacles().stream()
+                        .filter(obstacle -> obstacle.volume().isEmpty())
+                        .findFirst()
+                        .ifPresentOrElse(
+                                obstacle -> obstacles.put(each.hostname(), obstacle.summary()),
+                                () -> obstacles.remove(each.hostname()));
             }
         } catch (BeltException.NotFound _) {
             // the service was removed just now, or the leader is of the first release

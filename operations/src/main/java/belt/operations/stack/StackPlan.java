@@ -1,5 +1,6 @@
 package belt.operations.stack;
 
+import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.NetworkSummary;
 import belt.client.ServiceDocument;
@@ -9,6 +10,8 @@ import belt.client.SharedFile;
 import belt.client.SharedFile.Kind;
 import belt.core.schedule.Schedule;
 import belt.operations.plan.PlannedChange;
+import belt.operations.relocation.Forecast;
+import belt.operations.relocation.Relocation;
 import belt.operations.service.Dependency;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -153,7 +156,7 @@ public record StackPlan(String stack, List<StackStep> steps) {
         return labels.containsKey(MARK);
     }
 
-    private static boolean goes(Leftovers leftovers, Map<String, String> labels, boolean service) {
+    static boolean goes(Leftovers leftovers, Map<String, String> labels, boolean service) {
         return switch (leftovers) {
             case KEEP -> false;
             case PRUNE -> service;
@@ -332,6 +335,9 @@ public record StackPlan(String stack, List<StackStep> steps) {
                     StackStep.BuildImage _,
                     StackStep.Await _,
                     StackStep.UnlikeNetwork _,
+                    StackStep.Claim _,
+                    StackStep.ReleaseClaim _,
+                    StackStep.StopFirst _,
                     StackStep.Keep _ ->
                     Stream.empty();
         };
@@ -360,5 +366,27 @@ public record StackPlan(String stack, List<StackStep> steps) {
             }
         }
         return specs;
+    }
+
+    /// What the steps do to tasks and their data. Reads nothing unless a service keeps data on its nodes.
+    public Relocation relocation(ClusterClient manager) {
+        return specs().stream().anyMatch(Forecast::keepsData)
+                ? applyTo(Forecast.of(manager)).result()
+                : Relocation.NONE;
+    }
+
+    /// Adds the steps to a forecast.
+    public Forecast applyTo(Forecast forecast) {
+        for (StackStep step : steps) {
+            switch (step) {
+                case StackStep.RemoveService(var id, _) -> forecast.removeService(id);
+                case StackStep.ReleaseClaim(var claim) -> forecast.releaseClaim(claim.volume());
+                case StackStep.CreateService(_, var spec) -> forecast.addService(spec);
+                case StackStep.UpdateService(var id, _, var spec, _) ->
+                        forecast.changeService(id, _ -> spec);
+                default -> {}
+            }
+        }
+        return forecast;
     }
 }

@@ -8,6 +8,7 @@ public enum StackProblem implements ProblemCode {
     CONTENT("stack.content-changed", "Give it another name in the file"),
     NO_ROUTES("stack.routes-unsupported", "Upgrade beltd on the managers: belt upgrade"),
     AUTOSCALE("stack.autoscale", "Correct that key below autoscale in the service's x-belt"),
+    CLAIM("stack.claim-refused", "Run the command that the message names, then deploy again"),
     NOTHING("stack.no-such-stack", "Run belt stack ls to see the stacks"),
     LOGIN("stack.no-registry-login", "Log in with docker login, or leave --with-registry-auth out");
 

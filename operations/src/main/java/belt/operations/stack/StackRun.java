@@ -154,7 +154,18 @@ public final class StackRun {
                                             + each.name()
                                             + " stays as it is: "
                                             + each.difference());
-            case StackStep.RepeatFile _, StackStep.Await _, StackStep.Keep _ -> {}
+            case StackStep.Claim claim -> {
+                var claims = new ClaimChanges(manager);
+                if (claims.reserve(claim)) {
+                    made.push(() -> claims.release(claim.volume()));
+                }
+            }
+            case StackStep.ReleaseClaim(var claim) ->
+                    new ClaimChanges(manager).release(claim.volume());
+            case StackStep.RepeatFile _,
+                    StackStep.Await _,
+                    StackStep.StopFirst _,
+                    StackStep.Keep _ -> {}
             case StackStep.BuildImage(var image) ->
                     throw new BeltException.Conflict(
                             ImageProblem.UNKNOWN,

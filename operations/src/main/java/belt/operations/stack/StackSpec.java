@@ -26,7 +26,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// An application as objects of the API, as `docker stack deploy` sends them. Secrets and configs are referred to by
 /// name; their ids are known once they exist.
@@ -108,13 +107,9 @@ public record StackSpec(
         return LiveStack.belongs(labels, name);
     }
 
-    /// Advice on volumes whose data a task could leave behind.
+    /// Warnings about the backups of volumes.
     public List<String> volumeNotices() {
-        var volumes = new StackVolumes(name, compose);
-        return Stream.concat(
-                        volumes.findNotice().stream(),
-                        new StackBackups(name, compose).findFolderNotice().stream())
-                .toList();
+        return new StackBackups(name, compose).findFolderNotice().stream().toList();
     }
 
     /// What a service waits for. A job with a schedule is not waited for.

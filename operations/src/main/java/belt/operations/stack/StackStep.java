@@ -1,11 +1,13 @@
 package belt.operations.stack;
 
+import belt.client.ClaimSummary;
 import belt.client.JsonObject;
 import belt.client.PublishedPort;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.client.SharedFile.Kind;
 import belt.operations.plan.PlannedChange;
+import belt.operations.relocation.VolumeGroup;
 import belt.operations.service.Dependency;
 import belt.operations.volume.BackupJob;
 import java.util.List;
@@ -124,6 +126,37 @@ public sealed interface StackStep {
             return "the file says "
                     + String.join(", ", differences)
                     + ", and a network does not change: remove the stack, or name another network";
+        }
+    }
+
+    /// A volume that becomes claimed.
+    record Claim(String volume, String effect, VolumeGroup group) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.create("claim", volume, effect);
+        }
+    }
+
+    record ReleaseClaim(ClaimSummary claim) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.remove(
+                    "claim",
+                    claim.volume(),
+                    "the data stays on " + claim.hostname() + ", and tasks may start elsewhere");
+        }
+    }
+
+    /// States that a claim overrides a service's update order.
+    record StopFirst(String service, String volume) implements StackStep {
+        @Override
+        public PlannedChange planned() {
+            return PlannedChange.keep(
+                    "order",
+                    service,
+                    "stop-first instead of start-first: volume "
+                            + volume
+                            + " is claimed and does not allow overlap");
         }
     }
 

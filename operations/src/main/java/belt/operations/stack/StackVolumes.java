@@ -5,10 +5,12 @@ import belt.core.BeltException;
 import belt.core.ClaimLabel;
 import belt.core.yaml.YamlProblem;
 import belt.operations.file.Compose;
+import belt.operations.relocation.ServiceVolumes;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,7 +41,7 @@ record StackVolumes(String stack, Compose compose) {
                         .distinct();
     }
 
-    /// The label that claims a service's volumes; none if it has no such volume.
+    /// The labels for a service's explicit claims, and for the volumes that allow overlap.
     ///
     /// @throws BeltException.InvalidInput if the name of one changes with the node or the task
     Map<String, String> labels(JsonObject service) {
@@ -50,41 +52,71 @@ record StackVolumes(String stack, Compose compose) {
                         .withDetail("its templates may be {{.Task.Slot}} and {{.Service.Name}}");
             }
         }
-        return keys.isEmpty()
-                ? Map.of()
-                : Map.of(
-                        ClaimLabel.NAME,
-                        keys.stream().map(this::name).sorted().collect(Collectors.joining(",")));
+        var labels = new LinkedHashMap<String, String>();
+        labels.put(ClaimLabel.NAME, joined(keys.stream()));
+        labels.put(
+                ClaimLabel.OVERLAP,
+                joined(mounted(service).filter(key -> extension(key).flag("overlap"))));
+        labels.values().removeIf(String::isEmpty);
+        return labels;
     }
 
-    /// Names the volumes that a rescheduled task would find empty.
-    Optional<String> findNotice() {
-        List<String> keys =
-                compose.section("services").values().stream()
-                        .filter(service ->
-                                service.texts("deploy", "placement", "constraints").stream()
-                                        .noneMatch(rule ->
-                                                rule.matches("\\s*node\\.(id|hostname)\\s*==.*")))
-                        .flatMap(StackVolumes::mounted)
-                        .filter(key ->
-                                !isClaimed(key)
-                                        && !extension(key).has("claim")
-                                        && ClaimLabel.isClaimable(name(key)))
-                        .filter(key ->
-                                !compose.content().has("volumes", key, "driver_opts")
-                                        && Set.of("", "local")
-                                                .contains(
-                                                        compose.content()
-                                                                .text("volumes", key, "driver")))
-                        .distinct()
-                        .sorted()
+    private String joined(Stream<String> keys) {
+        return keys.map(this::name)
+                .filter(ClaimLabel::isClaimable)
+                .sorted()
+                .collect(Collectors.joining(","));
+    }
+
+    /// A stack claims by default if it has no services yet, or if one of them has the mark.
+    ///
+    /// @param specs the stack's services by name
+    ClaimRequest request(
+            Map<String, JsonObject> specs, VolumeState state, StackPlan.Leftovers leftovers) {
+        List<ServiceVolumes> live =
+                state.services().stream()
+                        .filter(each -> LiveStack.belongs(each.spec().textMap("Labels"), stack))
                         .toList();
-        return keys.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "a task that moves to another node finds "
-                                + String.join(", ", keys)
-                                + " empty; to keep it with its data, write x-belt: {claim: true} at the volume");
+        boolean byDefault =
+                live.isEmpty()
+                        || live.stream()
+                                .anyMatch(each -> each.spec().has("Labels", ClaimRequest.MARK));
+        boolean marked = byDefault && state.supportsClaims();
+        return new ClaimRequest(
+                specs.values().stream()
+                        .map(spec ->
+                                marked
+                                        ? JsonObject.of(spec.members())
+                                                .put(
+                                                        ClaimRequest.BY_DEFAULT,
+                                                        "Labels",
+                                                        ClaimRequest.MARK)
+                                        : spec)
+                        .map(ServiceVolumes::new)
+                        .toList(),
+                byDefault ? specs.keySet() : Set.of(),
+                live.stream()
+                        .filter(each ->
+                                StackPlan.goes(leftovers, each.spec().textMap("Labels"), true))
+                        .map(ServiceVolumes::service)
+                        .filter(name -> !specs.containsKey(name))
+                        .collect(Collectors.toSet()),
+                names(key -> extension(key).has("claim") && !isClaimed(key)),
+                names(key -> compose.content().flag("volumes", key, "external")),
+                "Set x-belt: {claim: true} on the volume to keep its tasks with the data, or claim: false to accept this");
+    }
+
+    /// The names of the selected volumes, as {@link ServiceVolumes} spells them.
+    private Set<String> names(Predicate<String> selected) {
+        return compose.section("services").entrySet().stream()
+                .flatMap(service ->
+                        mounted(service.getValue())
+                                .filter(selected)
+                                .map(key ->
+                                        ClaimLabel.forService(
+                                                name(key),
+                                                StackSpec.scoped(stack, service.getKey()))))
+                .collect(Collectors.toSet());
     }
 
     private BeltException wrong(String key, String why) {

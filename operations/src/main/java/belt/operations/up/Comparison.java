@@ -5,6 +5,7 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.clusterfile.ClusterFile;
 import belt.operations.plan.PlannedChange;
 import belt.operations.stack.StackPlan;
+import belt.operations.stack.VolumeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -56,9 +57,14 @@ public record Comparison(
                 grows ? apis.manager().client().nodes() : List.of(),
                 clusterContext);
         boolean whole = !UpPlanner.isOutOfSight(file, currentState);
+        FileClaims claims = FileClaims.of(file, currentState, apis);
+        claims.plan().notices().forEach(clusterContext.out()::warn);
         List<UpStep> steps =
-                UpPlanner.plan(
-                        file, currentState, SizeNames.of(file, currentState, clusterContext));
+                claims.addTo(
+                        UpPlanner.plan(
+                                claims.file(),
+                                currentState,
+                                SizeNames.of(file, currentState, clusterContext)));
         PoolCheck.check(file, steps, currentState, clusterContext, apis);
         List<StackPlan> stacks = whole ? compose.plan(apis, all) : List.of();
         var every =
@@ -80,7 +86,9 @@ public record Comparison(
     /// With a cluster that does not exist yet.
     public static Comparison ofNew(ClusterFile file, ComposePart compose, ClusterContext planned)
             throws InterruptedException {
-        List<UpStep> steps = UpPlanner.plan(file, CurrentState.NOTHING);
+        FileClaims claims = FileClaims.of(file, VolumeState.EMPTY);
+        claims.plan().notices().forEach(planned.out()::warn);
+        List<UpStep> steps = claims.addTo(UpPlanner.plan(claims.file(), CurrentState.NOTHING));
         PoolCheck.checkNew(file, steps, planned);
         return new Comparison(
                 CurrentState.NOTHING,

@@ -15,6 +15,7 @@ import belt.operations.file.Compose;
 import belt.operations.file.FileProblem;
 import belt.operations.invocation.Invocation;
 import belt.operations.plan.PlannedChange;
+import belt.operations.stack.ClaimPlan;
 import belt.operations.stack.FileVersions;
 import belt.operations.stack.Images;
 import belt.operations.stack.LiveStack;
@@ -23,6 +24,7 @@ import belt.operations.stack.StackBuilds;
 import belt.operations.stack.StackPlan;
 import belt.operations.stack.StackRun;
 import belt.operations.stack.StackSpec;
+import belt.operations.stack.VolumeState;
 import belt.operations.volume.BackupJob;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,6 +46,9 @@ public final class ComposePart {
     private final Optional<StackBuilds> builds;
 
     private final Map<String, Secret> logins;
+
+    /// The stack is planned several times, and each warning is printed once.
+    private final Set<String> warned = new HashSet<>();
 
     private ComposePart(
             Invocation invocation,
@@ -208,7 +213,11 @@ public final class ComposePart {
     /// The steps in a cluster that does not exist yet.
     public List<StackPlan> planNew() {
         return spec
-                .map(stack -> builds.orElseThrow().before(StackPlan.ofNew(stack), stack))
+                .map(stack -> {
+                    ClaimPlan claims = claims(stack, VolumeState.EMPTY);
+                    return builds.orElseThrow()
+                            .before(claims.addTo(StackPlan.ofNew(claims.applyTo(stack))), stack);
+                })
                 .stream()
                 .toList();
     }
@@ -232,23 +241,40 @@ public final class ComposePart {
         String name = spec.map(StackSpec::name).orElse("");
         var plans = new ArrayList<>(StackPlan.abandoned(live, name));
         if (spec.isPresent()) {
+            ClaimPlan claims =
+                    claims(
+                            spec.get(),
+                            VolumeState.read(
+                                    manager, live.services(), spec.get().services().values()));
             StackSpec resolved =
                     new Images(invocation, manager, logins)
                             .resolve(
-                                    FileVersions.resolve(spec.get(), live, manager::hasContent),
+                                    FileVersions.resolve(
+                                            claims.applyTo(spec.get()), live, manager::hasContent),
                                     live,
                                     Images.Resolve.CHANGED);
             StackSpec pinned = builds.orElseThrow().resolve(resolved, live, manager);
             plans.add(
                     builds.orElseThrow()
                             .before(
-                                    StackPlan.of(
-                                            pinned,
-                                            others(live, plans),
-                                            StackPlan.Leftovers.REMOVE_OWN),
+                                    claims.addTo(
+                                            StackPlan.of(
+                                                    pinned,
+                                                    others(live, plans),
+                                                    StackPlan.Leftovers.REMOVE_OWN)),
                                     pinned));
         }
         return plans;
+    }
+
+    private ClaimPlan claims(StackSpec stack, VolumeState state) {
+        ClaimPlan claims =
+                ClaimPlan.of(
+                        stack,
+                        state.withJoining(FileClaims.nodes(file)),
+                        StackPlan.Leftovers.REMOVE_OWN);
+        claims.notices().stream().filter(warned::add).forEach(invocation.out()::warn);
+        return claims;
     }
 
     /// Without services that are removed, and without the cluster file's, whose ports were compared before.

@@ -4,6 +4,7 @@ import belt.client.ServiceDocument;
 import belt.client.ServiceField;
 import belt.operations.clusterfile.ClusterFile;
 import belt.operations.stack.AppliedService;
+import belt.operations.stack.ClaimRequest;
 import belt.operations.stack.Reconciler;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +15,7 @@ final class ServiceMarks {
 
     /// A service of the file as the API takes it.
     static ServiceDocument marked(ClusterFile.Service service) {
-        return marked(service.wanted(), service);
+        return marked(service.wanted(), service, true);
     }
 
     /// What becomes of a service that exists, with its new marks.
@@ -22,11 +23,17 @@ final class ServiceMarks {
         Reconciler.Result merged =
                 Reconciler.shared(live, service.wanted(), service.given(), last(live, service));
         return new Reconciler.Result(
-                marked(merged.spec(), service), merged.changes(), merged.foreign());
+                marked(merged.spec(), service, live.labels().containsKey(ClaimRequest.MARK)),
+                merged.changes(),
+                merged.foreign());
     }
 
-    private static ServiceDocument marked(ServiceDocument spec, ClusterFile.Service service) {
+    private static ServiceDocument marked(
+            ServiceDocument spec, ClusterFile.Service service, boolean claimsByDefault) {
         Map<String, String> labels = spec.labels();
+        if (claimsByDefault) {
+            labels.put(ClaimRequest.MARK, ClaimRequest.BY_DEFAULT);
+        }
         labels.put(SpecHash.LABEL, SpecHash.of(service));
         labels.put(
                 AppliedService.LABEL, AppliedService.of(service.given(), service.wanted()).text());

@@ -12,7 +12,6 @@ import belt.operations.power.Outage;
 import belt.operations.relocation.Forecast;
 import belt.operations.relocation.Relocation;
 import belt.operations.stack.StackPlan;
-import belt.operations.stack.StackStep;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +42,7 @@ public record UpRisks(Relocation relocation, Optional<String> quorumLoss) {
         }
         ClusterClient client = apis.manager().client();
         List<NodeSummary> nodes = client.nodes();
-        Forecast forecast = Forecast.of(client);
+        Forecast forecast = Forecast.of(client).reassigningClaims();
         changeServices(forecast, steps, stacks);
         changeNodes(forecast, steps, nodes);
         return new UpRisks(forecast.result(), quorumLoss(steps, nodes));
@@ -77,11 +76,10 @@ public record UpRisks(Relocation relocation, Optional<String> quorumLoss) {
                                                         new ServiceDocument(spec), step.service())
                                                 .spec()
                                                 .json()));
-        for (StackPlan stack : stacks) {
-            only(StackStep.RemoveService.class, stack.steps())
-                    .forEach(step -> forecast.removeService(step.id()));
-            forecast.changeServices(stack.updates());
-        }
+        only(UpStep.OfClaims.class, steps).forEach(step -> step.plan().applyTo(forecast));
+        only(UpStep.CreateService.class, steps)
+                .forEach(step -> forecast.addService(step.service().wanted().json()));
+        stacks.forEach(stack -> stack.applyTo(forecast));
     }
 
     private static void changeNodes(

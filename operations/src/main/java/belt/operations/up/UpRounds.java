@@ -8,6 +8,7 @@ import belt.operations.clusterfile.ClusterFile;
 import belt.operations.doctor.JoinCheck;
 import belt.operations.operation.OperationRecorder;
 import belt.operations.service.Convergence;
+import belt.operations.volume.ClaimReassigner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -81,6 +82,7 @@ public record UpRounds(
                                         .run(agreed.steps()));
             }
         }
+        new ClaimReassigner(clusterContext, apis).run(agreed.risks().relocation().reassignments());
         if (!agreed.stacks().isEmpty()) {
             compose.run(apis);
         }

@@ -18,6 +18,7 @@ import belt.operations.node.NodeProvisioning;
 import belt.operations.power.Evacuation;
 import belt.operations.power.NodeCleanup;
 import belt.operations.power.RollingNodeUpdate;
+import belt.operations.stack.StackRun;
 import belt.provider.Machine;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.system.SystemRelease;
@@ -164,6 +165,8 @@ public final class UpRunner {
             case UpStep.ChangeRole(var name, var id, var manager) ->
                     changes.setRole(name, id, manager);
             case UpStep.SetLabels(var name, var labels, _) -> changes.setLabels(name, labels);
+            case UpStep.OfClaims claims ->
+                    new StackRun(clusterContext, Apis.of(clusterContext)).run(claims.plan());
             case UpStep.CreateService(var spec) -> changes.createService(spec);
             case UpStep.UpdateService(var id, var spec, _) -> changes.updateService(id, spec);
             case UpStep.ReleasePorts(var id, _, var ports) -> changes.releasePorts(id, ports);

@@ -8,6 +8,8 @@ import belt.operations.clusterfile.ClusterFile;
 import belt.operations.clusterfile.GroupRules;
 import belt.operations.firewall.RuleChange;
 import belt.operations.plan.PlannedChange;
+import belt.operations.stack.StackPlan;
+import belt.operations.stack.StackStep;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -142,6 +144,18 @@ public sealed interface UpStep {
         @Override
         public PlannedChange planned() {
             return PlannedChange.update("service", service.name(), String.join(", ", changes));
+        }
+    }
+
+    /// A step for the claims of the file's own services.
+    record OfClaims(StackStep step) implements UpStep {
+        StackPlan plan() {
+            return new StackPlan("", List.of(step));
+        }
+
+        @Override
+        public PlannedChange planned() {
+            return step.planned();
         }
     }
 

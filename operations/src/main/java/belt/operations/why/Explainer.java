@@ -310,7 +310,9 @@ public final class Explainer {
             reasons.add("its restart policy allows no further attempt");
         }
         reasons.addAll(Reasons.ofPlacement(verdicts));
-        if (!verdicts.isEmpty() && !service.mode().startsWith("global")) {
+        Optional<ClaimReason> claim = ClaimReason.find(client, service, tasks, nodes);
+        claim.map(ClaimReason::reason).ifPresent(reasons::add);
+        if (claim.isEmpty() && !verdicts.isEmpty() && !service.mode().startsWith("global")) {
             reasons.addAll(groups().ofAll());
         }
         Stream.concat(Reasons.findLastFailed(telling).stream(), ended.stream())
@@ -326,7 +328,8 @@ public final class Explainer {
                 state,
                 reasons,
                 verdicts,
-                (logged ? "belt logs " : "belt service ps ") + service.name());
+                claim.map(ClaimReason::next)
+                        .orElse((logged ? "belt logs " : "belt service ps ") + service.name()));
     }
 
     /// Empty unless a task finds no node. Every task is unplaced for a moment, also the one that replaces a failed one.

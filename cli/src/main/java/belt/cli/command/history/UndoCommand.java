@@ -17,6 +17,7 @@ import belt.operations.history.UndoGuard;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.plan.PlannedChange;
 import belt.operations.relocation.Forecast;
+import belt.operations.relocation.Relocation;
 import java.util.List;
 import java.util.Map;
 
@@ -41,9 +42,18 @@ final class UndoCommand implements Command {
         Undo undo = Undo.of(client.history(), number);
         PlannedChange plan = undo.plan(client);
         new UndoGuard(call.invocation(), apis, undo.entry()).check(number != 0);
+        HistoryEntry entry = undo.entry();
+        JsonObject before = entry.before();
+        var guard =
+                new RelocationGuard(
+                        call,
+                        before != null && entry.kind().equals("service")
+                                ? Forecast.ofServices(client, Map.of(entry.id(), before))
+                                : Relocation.NONE);
         return Execution.of(call, plan)
                 .binding(undo.entry().number())
                 .showing(call.out()::applied)
+                .guarded(guard::confirm)
                 .guarded(() -> confirmRisks(call, client, undo.entry()))
                 .asking(
                         "Undo change %d, '%s' by %s?"
@@ -53,18 +63,16 @@ final class UndoCommand implements Command {
                                         undo.entry().author()))
                 .run(() -> {
                     undo.run(apis.changes(client));
+                    guard.reassignClaims();
                     call.out().say("change " + undo.entry().number() + " is undone");
                     call.out().next("belt history");
                 });
     }
 
-    /// The former spec of a node may drain or demote it, that of a service may move its tasks.
+    /// The former spec of a node may drain or demote it.
     private static void confirmRisks(Call call, ClusterClient client, HistoryEntry entry) {
         JsonObject before = entry.before();
-        if (before != null && entry.kind().equals("service")) {
-            new RelocationGuard(call, Forecast.ofServices(client, Map.of(entry.id(), before)))
-                    .confirm();
-        }
+
         if (before == null || !entry.kind().equals("node")) {
             return;
         }

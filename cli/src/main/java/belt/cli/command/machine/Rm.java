@@ -71,7 +71,7 @@ final class Rm implements Command {
                                     HostRequirements.of(type)
                                             .requireNoBlocker(call.invocation(), type));
                     boolean whole = chosen.size() == all.size();
-                    List<NodeSummary> nodes = confirmed(call, clusterContext, chosen, look);
+                    Removal removal = confirmed(call, clusterContext, chosen, look);
                     try (var _ = call.interrupts().during(call.again());
                             var _ = ClusterLock.take(clusterContext, "rm");
                             Progress progress = call.progress("rm")) {
@@ -79,7 +79,8 @@ final class Rm implements Command {
                         chosen.stream()
                                 .filter(machine -> look.vanished().contains(machine.id()))
                                 .forEach(machine -> progress.note(vanished(machine)));
-                        var memberRemoval = new MemberRemoval(clusterContext, progress, nodes);
+                        var memberRemoval =
+                                new MemberRemoval(clusterContext, progress, removal.nodes());
                         memberRemoval.demote();
                         new NodeCleanup(clusterContext, progress).run(chosen);
                         List<Outcome<Machine>> outcomes =
@@ -96,6 +97,9 @@ final class Rm implements Command {
                                 .isPresent()) {
                             clusterContext.cluster().deactivate();
                         }
+                        if (!removal.nodes().isEmpty()) {
+                            removal.guard().reassignClaims();
+                        }
                         if (whole) {
                             new MachineOperations(clusterContext, progress).forgetCluster();
                         }
@@ -108,10 +112,11 @@ final class Rm implements Command {
                 });
     }
 
+    /// @param nodes those to remove from the cluster: none if it has no quorum any more
+    private record Removal(List<NodeSummary> nodes, RelocationGuard guard) {}
+
     /// Asks about the risks.
-    ///
-    /// @return the nodes to remove from the cluster: none if it has no quorum any more.
-    private static List<NodeSummary> confirmed(
+    private static Removal confirmed(
             Call call,
             ClusterContext clusterContext,
             List<Machine> chosen,
@@ -121,7 +126,9 @@ final class Rm implements Command {
         Set<String> names = chosen.stream().map(Machine::name).collect(Collectors.toSet());
         Managers managers = whole ? Managers.NONE : Managers.of(call.invocation(), call.cluster());
         managers.toleranceAfter(names).ifPresent(call.out()::say);
-        new RelocationGuard(call, new Outage(clusterContext, managers, names).ofRemoval()).show();
+        var guard =
+                new RelocationGuard(call, new Outage(clusterContext, managers, names).ofRemoval());
+        guard.show();
         confirm(call, call.cluster().name(), chosen, whole);
         List<String> existing =
                 chosen.stream()
@@ -133,7 +140,7 @@ final class Rm implements Command {
                         ? managers.lossAfter(names)
                         : managers.doubtAbout(existing);
         loss.ifPresent(what -> Risks.accept(call.invocation(), what, Risk.LOSE_QUORUM));
-        return loss.isPresent() ? List.of() : managers.nodesOf(names);
+        return new Removal(loss.isPresent() ? List.of() : managers.nodesOf(names), guard);
     }
 
     private static void confirm(Call call, String cluster, List<Machine> chosen, boolean whole) {

@@ -18,6 +18,7 @@ import belt.operations.plan.PlannedChange;
 import belt.operations.power.Evacuation;
 import belt.operations.relocation.Forecast;
 import belt.operations.service.ServiceProblem;
+import belt.operations.volume.ClaimReassigner;
 import belt.operations.volume.VolumeMove;
 import belt.operations.volume.VolumeMover;
 import java.util.List;
@@ -54,6 +55,7 @@ final class NodeDrain implements Command {
                         call,
                         Forecast.of(apis.manager().client())
                                 .movingVolumes(call.has(moveVolumes))
+                                .reassigningClaims()
                                 .drain(nodes)
                                 .result());
         List<VolumeMove> moves =
@@ -81,6 +83,8 @@ final class NodeDrain implements Command {
                                         _ -> {
                                             new VolumeMover(clusterContext).run(moves);
                                             new Evacuation(clusterContext, apis).drain(nodes);
+                                            new ClaimReassigner(clusterContext, apis)
+                                                    .runAndWait(guard.relocation().reassignments());
                                         });
                     } catch (BeltException.Refused e) {
                         if (e.code() != ServiceProblem.NO_ROOM) {

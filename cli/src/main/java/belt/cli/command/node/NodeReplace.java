@@ -94,7 +94,7 @@ final class NodeReplace implements Command {
                                 next,
                                 each -> {
                                     each.progress().expect(2);
-                                    each.run(old, next, moves);
+                                    each.run(old, next, moves, guard.relocation());
                                 }));
     }
 

@@ -48,6 +48,7 @@ final class NodeRm implements Command {
                 .run(() -> {
                     for (NodeSummary node : nodes) {
                         remove(call, apis.changes(manager.client()), node);
+                        guard.reassignClaims(node.hostname()::equals);
                         call.out()
                                 .result(
                                         Result.of("node", node.hostname(), "removed"),

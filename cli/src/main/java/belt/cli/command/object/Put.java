@@ -48,6 +48,7 @@ final class Put implements Command {
                 .guarded(guard::confirm)
                 .run(() -> {
                     plan.run(call.invocation(), apis);
+                    guard.reassignClaims();
                     if (!call.has(detach) && !objects.services().isEmpty()) {
                         try (Progress progress = call.progress("put");
                                 var scope = call.interrupts().watching("belt service ls")) {

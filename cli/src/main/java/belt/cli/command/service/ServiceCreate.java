@@ -17,6 +17,7 @@ import belt.operations.api.Apis;
 import belt.operations.compose.EnvFile;
 import belt.operations.invocation.RequestProblem;
 import belt.operations.plan.PlannedChange;
+import belt.operations.relocation.ServiceVolumes;
 import belt.operations.service.ResourceKind;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,6 +106,11 @@ final class ServiceCreate implements Command {
         warnOfLateOptions(call);
         return Execution.of(call, planned(wanted))
                 .binding(wanted)
+                .guarded(() -> {
+                    if (!new ServiceVolumes(wanted).used().isEmpty()) {
+                        ClaimNotes.show(call, call.apis().manager().client(), wanted);
+                    }
+                })
                 .run(() -> {
                     Apis apis = call.apis();
                     Apis.Reached manager = apis.manager();

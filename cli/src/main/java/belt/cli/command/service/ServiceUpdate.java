@@ -98,12 +98,15 @@ final class ServiceUpdate implements Command {
                                 .keepingScaled(seen.desired())
                                 .json()
                         : changed(call, client, seen, seen.spec());
+        var guard = new RelocationGuard(call, Forecast.ofServices(client, Map.of(seen.id(), spec)));
         return Execution.of(call, planned(seen, spec))
                 .binding(List.of(seen.id(), spec.object(ServiceField.task())))
-                .guarded(
-                        new RelocationGuard(
-                                        call, Forecast.ofServices(client, Map.of(seen.id(), spec)))
-                                ::show)
+                .guarded(() -> {
+                    if (!call.has(rollback)) {
+                        ClaimNotes.show(call, client, spec);
+                    }
+                })
+                .guarded(guard::confirmUpdate)
                 .run(() -> {
                     if (call.has(rollback)) {
                         apis.changes(client).rollbackService(seen);
@@ -114,6 +117,7 @@ final class ServiceUpdate implements Command {
                                         live -> changed(call, client, seen, live),
                                         ServiceFlags.login(call, registryAuth, spec));
                     }
+                    guard.reassignClaims();
                     call.out()
                             .result(
                                     Result.of("service", seen.name(), "updated")

@@ -14,7 +14,7 @@ import belt.core.BeltException;
 import belt.core.Secret;
 import belt.operations.api.Apis;
 import belt.operations.invocation.RequestProblem;
-import belt.operations.relocation.Forecast;
+import belt.operations.stack.ClaimPlan;
 import belt.operations.stack.FileVersions;
 import belt.operations.stack.Images;
 import belt.operations.stack.LiveStack;
@@ -24,6 +24,7 @@ import belt.operations.stack.StackChecks;
 import belt.operations.stack.StackPlan;
 import belt.operations.stack.StackRun;
 import belt.operations.stack.StackSpec;
+import belt.operations.stack.VolumeState;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -74,9 +75,16 @@ final class StackDeploy implements Command {
                         ? RegistryLogins.of(call.io().environment(), read)
                         : Map.of();
         LiveStack live = LiveStack.of(manager);
-        StackSpec wanted = FileVersions.resolve(read, live, manager::hasContent);
+
         StackPlan.Leftovers leftovers =
                 call.has(prune) ? StackPlan.Leftovers.PRUNE : StackPlan.Leftovers.KEEP;
+        ClaimPlan claims =
+                ClaimPlan.of(
+                        read,
+                        VolumeState.read(manager, live.services(), read.services().values()),
+                        leftovers);
+        claims.notices().forEach(call.out()::warn);
+        StackSpec wanted = FileVersions.resolve(claims.applyTo(read), live, manager::hasContent);
         StackChecks.check(
                 wanted, live, leftovers); // before registries are asked, which may take long
         StackSpec resolved =
@@ -85,18 +93,20 @@ final class StackDeploy implements Command {
         Supplier<StackPlan> planner =
                 () -> {
                     StackSpec pinned = builds.resolve(resolved, live, manager);
-                    StackPlan whole = builds.before(StackPlan.of(pinned, live, leftovers), pinned);
+                    StackPlan whole =
+                            builds.before(
+                                    claims.addTo(StackPlan.of(pinned, live, leftovers)), pinned);
                     return call.has(detach) ? whole.detached() : whole;
                 };
         StackPlan plan = planner.get();
+        var guard = new RelocationGuard(call, plan.relocation(manager));
         return Execution.of(call, plan.planned())
                 .binding(plan.specs())
                 .showing(call.out()::announce)
-                .guarded(
-                        new RelocationGuard(call, Forecast.ofServices(manager, plan.updates()))
-                                ::show)
+                .guarded(guard::confirmUpdate)
                 .run(() -> {
                     builds.run(apis);
+                    guard.reassignClaims();
                     new StackRun(call.invocation(), apis, logins)
                             .run(plan.builds() ? planner.get() : plan);
                     finish(call, apis, wanted, plan);

@@ -25,7 +25,9 @@ import belt.operations.power.Outage;
 import belt.operations.power.UpgradeProblem;
 import belt.operations.state.ClusterState;
 import belt.provider.Machine;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -51,6 +53,7 @@ final class Leave implements Command {
         ClusterState cluster = call.cluster();
         List<Machine> machines = NodeSelection.of(call.invocation(), call.arguments());
 
+        var guards = new ArrayList<RelocationGuard>();
         return Execution.of(
                         call,
                         machines,
@@ -68,7 +71,7 @@ final class Leave implements Command {
                                         + ", managers or not?",
                                 Risk.LOSE_QUORUM);
                     }
-                    confirmData(call, cluster, machines);
+                    confirmData(call, cluster, machines).ifPresent(guards::add);
                 })
                 .noting(() -> refusals(call, cluster, machines))
                 .run(() -> {
@@ -91,13 +94,23 @@ final class Leave implements Command {
                         }
                     }
                     OutcomeSummary.remember(cluster, outcomes);
+                    List<String> left =
+                            outcomes.stream()
+                                    .filter(Outcome.Done.class::isInstance)
+                                    .map(Outcome::node)
+                                    .toList();
+                    for (RelocationGuard guard : guards) {
+                        guard.reassignClaims(left::contains);
+                    }
                     OutcomeSummary.require(outcomes, "did not leave");
                 });
     }
 
     /// With `--force` a risk was asked for already, which is enough where no cluster is left or none answers.
-    private void confirmData(Call call, ClusterState cluster, List<Machine> machines)
-            throws InterruptedException {
+    ///
+    /// @return empty if no working cluster remains
+    private Optional<RelocationGuard> confirmData(
+            Call call, ClusterState cluster, List<Machine> machines) throws InterruptedException {
         Managers managers = Managers.of(call.invocation(), cluster);
         Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
         var guard =
@@ -112,6 +125,7 @@ final class Leave implements Command {
         if (goesOn || !call.has(force)) {
             guard.ask();
         }
+        return Optional.of(guard).filter(_ -> goesOn && managers.lossWithout(names).isEmpty());
     }
 
     /// Managers cannot leave without force.

@@ -130,11 +130,16 @@ public final class ServiceCheck {
     }
 
     private static void claims(ServiceSpec spec) {
-        for (String volume : ClaimLabel.written(spec.labels())) {
+        requireVolumeNames(ClaimLabel.NAME, ClaimLabel.written(spec.labels()));
+        requireVolumeNames(ClaimLabel.OVERLAP, ClaimLabel.overlapping(spec.labels()));
+    }
+
+    private static void requireVolumeNames(String label, List<String> volumes) {
+        for (String volume : volumes) {
             if (!ClaimLabel.isClaimable(volume)) {
                 throw Rpc.invalidArgument(
                         "the label "
-                                + ClaimLabel.NAME
+                                + label
                                 + " has '"
                                 + volume
                                 + "', not the name of a volume; its templates may be .Task.Slot and .Service.Name");

@@ -19,7 +19,9 @@ import belt.operations.power.Managers;
 import belt.operations.power.NodeCleanup;
 import belt.operations.power.Outage;
 import belt.provider.Machine;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -45,6 +47,7 @@ final class Rm implements Command {
         var fleet = new Fleet(call);
         List<Machine> machines = fleet.named();
         ClusterContext clusterContext = fleet.clusterContext();
+        var guards = new ArrayList<RelocationGuard>();
         return Execution.of(
                         call,
                         machines,
@@ -64,7 +67,7 @@ final class Rm implements Command {
                             .line(
                                     "WARNING: This action will delete both local reference and remote instance.");
                 })
-                .guarded(() -> warn(call, clusterContext, machines))
+                .guarded(() -> warn(call, clusterContext, machines).ifPresent(guards::add))
                 .checking(() ->
                         new TerminalPrompt(
                                         call.io(),
@@ -82,19 +85,29 @@ final class Rm implements Command {
                                 machines,
                                 new MachineOperations(clusterContext, progress));
                     }
+                    for (RelocationGuard guard : guards) {
+                        guard.reassignClaims();
+                    }
                 });
     }
 
     /// Docker Machine asks for no risk, so the effect on the rest of the cluster is only printed.
-    private static void warn(Call call, ClusterContext clusterContext, List<Machine> machines)
+    ///
+    /// @return empty if no working cluster remains
+    private static Optional<RelocationGuard> warn(
+            Call call, ClusterContext clusterContext, List<Machine> machines)
             throws InterruptedException {
         if (machines.size() < clusterContext.cluster().inventory().machines().size()) {
             Set<String> names = machines.stream().map(Machine::name).collect(Collectors.toSet());
             Managers managers = Managers.of(call.invocation(), clusterContext.cluster());
             managers.lossWithout(names).ifPresent(call.out()::warn);
-            new RelocationGuard(call, new Outage(clusterContext, managers, names).ofRemoval())
-                    .show();
+            var guard =
+                    new RelocationGuard(
+                            call, new Outage(clusterContext, managers, names).ofRemoval());
+            guard.show();
+            return Optional.of(guard).filter(_ -> managers.lossWithout(names).isEmpty());
         }
+        return Optional.empty();
     }
 
     private void remove(

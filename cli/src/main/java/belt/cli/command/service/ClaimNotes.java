@@ -1,0 +1,33 @@
+package belt.cli.command.service;
+
+import belt.cli.command.Call;
+import belt.client.ClusterClient;
+import belt.client.JsonObject;
+import belt.core.ClaimLabel;
+import belt.operations.stack.ClaimPlan;
+import belt.operations.stack.StackStep;
+
+/// Tells the operator what claims mean for a service that is created or updated.
+final class ClaimNotes {
+    private ClaimNotes() {}
+
+    /// @throws belt.core.BeltException.Refused if the service's volumes cannot be claimed
+    static void show(Call call, ClusterClient manager, JsonObject spec) {
+        ClaimPlan plan = ClaimPlan.ofService(manager, spec);
+        plan.notices().forEach(call.out()::warn);
+        for (StackStep step : plan.steps()) {
+            if (call.planning()) {
+                call.out().plan(step.planned());
+            } else if (step instanceof StackStep.StopFirst order) {
+                call.out()
+                        .warn(
+                                "updates use "
+                                        + order.planned().detail()
+                                        + "; to allow it, add the label "
+                                        + ClaimLabel.OVERLAP
+                                        + "="
+                                        + order.volume());
+            }
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package belt.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.client.JsonObject;
+import belt.daemon.testkit.Await;
+import belt.daemon.testkit.TestCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Default claims from deployment to node removal, in a real cluster.
+class DefaultClaimsTest {
+    private static final String DB =
+            "services: {db: {image: db, volumes: ['data:/data'], deploy: {QUICK}}}\nvolumes: {data: {%s}}";
+    private static final String SHARED =
+            """
+            services:
+              a: {image: a, volumes: ['data:/data'], deploy: {QUICK, placement: {constraints: [%s]}}}
+              b: {image: b, volumes: ['data:/data'], depends_on: [a], deploy: {QUICK, placement: {constraints: [%s]}}}
+            volumes: {data: {%s}}
+            """;
+
+    @TempDir private Path folder;
+    private ServedWorld world;
+    private BeltRun run;
+    private TestCluster nodes;
+
+    @BeforeEach
+    void begin() {
+        world = ServedWorld.in(folder, 2);
+        run = world.run();
+        nodes = world.served().nodes();
+    }
+
+    @AfterEach
+    void end() {
+        world.close();
+    }
+
+    private void belt(int exit, String line) {
+        run.belt(exit, line.split(" "));
+    }
+
+    private void deploy(int exit, String file, String options) throws IOException {
+        Files.writeString(
+                folder.resolve("compose.yaml"),
+                file.replace(
+                        "QUICK", "update_config: {monitor: 1ms}, restart_policy: {delay: 1ms}"));
+        belt(exit, "stack deploy --resolve-image never shop " + options);
+    }
+
+    private String holder() {
+        return nodes.api().claims().getFirst().hostname();
+    }
+
+    private String nodeOf(String service) {
+        return nodes.api()
+                .requireNode(nodes.awaitRunning(service, 1).getFirst().nodeId())
+                .hostname();
+    }
+
+    @Test
+    void aClaimLastsUntilTheFileOptsOut() throws IOException {
+        deploy(0, DB.formatted(""), "");
+        String node = nodeOf("shop_db");
+        assertThat(holder()).isEqualTo(node);
+        deploy(0, DB.formatted(""), "");
+        assertThat(run.out).contains("nothing to do");
+        belt(0, "service update --plan --update-order start-first shop_db");
+        assertThat(run.out).contains("stop-first instead of start-first");
+        belt(2, "service update --label-add belt.claims.overlap=a/b shop_db");
+        deploy(0, DB.formatted("x-belt: {claim: false}"), "");
+        assertThat(nodes.api().claims()).isEmpty();
+        deploy(0, DB.formatted(""), "");
+        belt(0, "stack rm -y shop");
+        assertThat(holder()).isEqualTo(node);
+        deploy(0, DB.formatted("x-belt: {claim: false}"), "");
+        assertThat(nodes.api().claims()).isEmpty();
+    }
+
+    @Test
+    void aDefaultClaimLeavesItsDataOnlyIfTheRiskIsAccepted() throws IOException {
+        deploy(0, DB.formatted(""), "");
+        String first = holder();
+        belt(10, "node drain -y " + first);
+        assertThat(run.err).contains("belt node drain --move-volumes " + first, "data-loss");
+        belt(0, "node update --availability drain " + first);
+        Await.until(
+                "the task waits",
+                () -> {
+                    belt(0, "why shop_db");
+                    return run.out;
+                },
+                text -> text.contains("it waits for volume shop_data on " + first));
+        belt(0, "node drain --accept-risk data-loss " + first);
+        String second = nodeOf("shop_db");
+        assertThat(holder()).isEqualTo(second).isNotEqualTo(first);
+
+        belt(0, "node update --availability active " + first);
+        String update = "service update -y --constraint-add node.hostname!=" + second + " shop_db";
+        belt(10, update);
+        assertThat(run.err).contains("belt volume move shop_data " + first);
+        assertThat(holder()).isEqualTo(second);
+        belt(0, update + " --accept-risk data-loss");
+        assertThat(nodeOf("shop_db")).isEqualTo(first);
+
+        deploy(0, DB.formatted("x-belt: {claim: true}"), "");
+        belt(10, "node drain --accept-risk data-loss " + first);
+        belt(
+                10,
+                "service update --accept-risk data-loss --constraint-add node.hostname!="
+                        + first
+                        + " shop_db");
+        assertThat(holder()).isEqualTo(first);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node.role==manager", "node.role==worker"})
+    void aSharedVolumeIsClaimedWhereALaterServiceCanRun(String constraint) throws IOException {
+        deploy(0, SHARED.formatted("", constraint, ""), "");
+        assertThat(nodeOf("shop_a")).isEqualTo(nodeOf("shop_b"));
+        deploy(
+                10,
+                SHARED.formatted("", constraint.replace("==", "!="), ""),
+                "--accept-risk data-loss");
+        assertThat(run.err).contains("service shop_b could not run", "belt volume move shop_data");
+    }
+
+    @Test
+    void aLateClaimWithTwoCopiesChangesNothing() throws IOException {
+        deploy(0, SHARED.formatted("node.role==manager", "node.role==worker", ""), "");
+        assertThat(run.err).contains("no single node can run shop_a, shop_b");
+        JsonObject before = nodes.api().requireService("shop_a").spec();
+        for (String options : List.of("--plan", "")) {
+            deploy(10, SHARED.formatted("", "", "x-belt: {claim: true}"), options);
+            assertThat(run.err)
+                    .contains(
+                            nodeOf("shop_a"),
+                            nodeOf("shop_b"),
+                            "belt volume move --no-copy shop_data NODE");
+        }
+        belt(10, "service update --label-add belt.claims=shop_data shop_a");
+        assertThat(nodes.api().requireService("shop_a").spec()).isEqualTo(before);
+        assertThat(nodes.api().claims()).isEmpty();
+    }
+}

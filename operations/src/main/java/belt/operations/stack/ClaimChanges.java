@@ -1,0 +1,65 @@
+package belt.operations.stack;
+
+import belt.client.ClaimSummary;
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.operations.api.ApiChanges;
+import belt.operations.relocation.PlannedNode;
+import belt.operations.relocation.ServiceVolumes;
+import belt.operations.relocation.VolumeGroup;
+import java.util.Optional;
+
+/// Carries out the steps of a {@link ClaimPlan}. Each may be repeated.
+record ClaimChanges(ApiChanges manager) {
+    /// Stores a claim before the services exist, if the scheduler could pick a node that suits only the first of them.
+    ///
+    /// @return whether a claim was stored
+    boolean reserve(StackStep.Claim step) {
+        VolumeGroup group = step.group();
+        if (ServiceVolumes.isPerSlot(step.volume()) || !group.dependsOnOrder()) {
+            return false;
+        }
+        ClusterClient client = manager.client();
+        VolumeState state =
+                VolumeState.read(
+                        client,
+                        client.services(),
+                        group.services().stream().map(ServiceVolumes::spec).toList());
+        // the leader finds existing data, also by tasks that have ended
+        if (state.isClaimed(step.volume())
+                || !state.holders(step.volume()).isEmpty()
+                || state.services().stream().anyMatch(each -> each.mounts(step.volume()))) {
+            return false;
+        }
+        Optional<NodeSummary> node =
+                group.volumes().stream()
+                        .flatMap(volume -> state.holders(volume).stream())
+                        .findFirst()
+                        .map(PlannedNode::present)
+                        .or(() -> group.findNode(client));
+        if (node.isEmpty()) {
+            return false;
+        }
+        try {
+            manager.putClaim(
+                    new ClaimSummary(step.volume(), 0, "", "", false, null, false),
+                    node.get(),
+                    false);
+            return true;
+        } catch (BeltException.Conflict _) {
+            return false; // a concurrent deployment has claimed it
+        }
+    }
+
+    /// Removes a claim that no service lists. The leader releases the others when their services are updated.
+    void release(String volume) {
+        ClusterClient client = manager.client();
+        if (client.services().stream()
+                .noneMatch(each -> new ServiceVolumes(each.spec()).lists(volume))) {
+            client.claims().stream()
+                    .filter(claim -> claim.volume().equals(volume))
+                    .forEach(manager::removeClaim);
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package belt.operations.stack;
+
+import belt.core.BeltException;
+import belt.operations.invocation.Risks;
+import belt.operations.relocation.PlannedNode;
+import belt.operations.relocation.ServiceVolumes;
+import belt.operations.relocation.VolumeGroup;
+import java.util.List;
+
+/// Refuses a deployment whose claims would hide data, stop a service or give a volume a second writer.
+record ClaimChecks(VolumeState state) {
+    /// Only the operator knows which of several copies is the right one.
+    void requireSingleCopy(String name) {
+        for (String volume : state.copies().keySet()) {
+            if (ServiceVolumes.matches(name, volume) && state.holders(volume).size() > 1) {
+                throw new BeltException.Refused(
+                                StackProblem.CLAIM,
+                                "volume %s cannot be claimed: it has copies on %s"
+                                        .formatted(
+                                                volume,
+                                                Risks.named(
+                                                        state.holders(volume).stream()
+                                                                .map(PlannedNode::name)
+                                                                .toList())))
+                        .withDetail(
+                                "nothing was changed. Pick the node with the copy to use, then run this command again; the other copies are not deleted")
+                        .withRemedy("belt volume move --no-copy " + volume + " NODE");
+            }
+        }
+    }
+
+    /// The data of a group must be on one node. Constraints that exclude a stored claim are found by
+    /// {@link belt.operations.relocation.Forecast}.
+    void requireCommonNode(VolumeGroup group) {
+        List<String> placed =
+                group.volumes().stream().filter(each -> !state.holders(each).isEmpty()).toList();
+        for (String volume : placed) {
+            PlannedNode node = state.holders(volume).getFirst();
+            PlannedNode first = state.holders(placed.getFirst()).getFirst();
+            boolean stored = state.claims().containsKey(volume);
+            String services = String.join(", ", group.serviceNames());
+            if (!node.equals(first) && !isDeployed(group)) {
+                throw new BeltException.Refused(
+                                StackProblem.CLAIM,
+                                "%s could not run: volume %s is on %s, and volume %s is on %s"
+                                        .formatted(
+                                                services,
+                                                placed.getFirst(),
+                                                first.name(),
+                                                volume,
+                                                node.name()))
+                        .withDetail(
+                                "nothing was changed. "
+                                        + (stored
+                                                ? "Move the volumes to one node first"
+                                                : "Claim the volume where it is, then move it to "
+                                                        + first.name()))
+                        .withRemedy(
+                                stored
+                                        ? "belt volume move " + volume + " " + first.name()
+                                        : claimCommand(volume, node));
+            }
+            if (!stored && !group.allows(node)) {
+                throw new BeltException.Refused(
+                                StackProblem.CLAIM,
+                                "volume %s has its data on %s, which the constraints of %s exclude"
+                                        .formatted(volume, node.name(), services))
+                        .withDetail(
+                                "nothing was changed. Claim the volume where it is, then move it to a node that they allow")
+                        .withRemedy(claimCommand(volume, node));
+            }
+        }
+    }
+
+    private static String claimCommand(String volume, PlannedNode node) {
+        return "belt volume move --no-copy " + volume + " " + node.name();
+    }
+
+    /// A problem that exists already must not block other changes.
+    private boolean isDeployed(VolumeGroup group) {
+        return state.claims().keySet().containsAll(group.volumes())
+                && group.services().stream()
+                        .allMatch(service ->
+                                state.findService(service.service())
+                                        .filter(live -> live.used().containsAll(service.used()))
+                                        .isPresent());
+    }
+
+    /// A service that was renamed in the file must not start next to the service with its old name.
+    ///
+    /// @param others the services that the deployment leaves as they are
+    void requireNoPredecessor(
+            ServiceVolumes service, ServiceVolumes.Mount mount, List<ServiceVolumes> others) {
+        String stack = service.spec().text("Labels", StackSpec.LABEL);
+        if (stack.isEmpty() || state.findService(service.service()).isPresent()) {
+            return;
+        }
+        for (ServiceVolumes other : others) {
+            if (LiveStack.belongs(other.spec().textMap("Labels"), stack)
+                    && !other.isJob()
+                    && other.maxTasks() > 0
+                    && other.mounts().contains(mount)) {
+                throw new BeltException.Refused(
+                                StackProblem.CLAIM,
+                                "service %s would write volume %s together with %s, which is no longer in the file"
+                                        .formatted(
+                                                service.service(), mount.volume(), other.service()))
+                        .withDetail(
+                                "nothing was changed. If the service was renamed, deploy with --prune or remove the old one; if both may write, set x-belt: {overlap: true} on the volume")
+                        .withRemedy("belt service rm " + other.service());
+            }
+        }
+    }
+}
