@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 
 /// The stored claims in a {@link Forecast}, and the services that they bind before and after the change. Not thread-safe.
 final class ForecastClaims {
@@ -37,6 +36,7 @@ final class ForecastClaims {
             claims.keySet()
                     .removeIf(volume ->
                             former.lists(volume)
+                                    && service.mounts(volume)
                                     && after.values().stream()
                                             .noneMatch(each -> each.lists(volume)));
         }
@@ -87,7 +87,7 @@ final class ForecastClaims {
                         former == null
                                 || !former.uses(volume)
                                 || Placement.of(former.spec()).allows(node);
-                if (unmet.isPresent() && isNew && isInUse(service, volume)) {
+                if (unmet.isPresent() && isNew && service.needs(volume)) {
                     return Optional.of(
                             new Relocation.Conflict(
                                     service.service(), unmet.get(), volume, node.name(), target));
@@ -95,12 +95,5 @@ final class ForecastClaims {
             }
         }
         return Optional.empty();
-    }
-
-    /// The claim of a slot remains when the service is scaled down.
-    private static boolean isInUse(ServiceVolumes service, String volume) {
-        return service.uses(volume)
-                && LongStream.rangeClosed(service.isJob() ? 0 : 1, Math.max(1, service.maxTasks()))
-                        .anyMatch(slot -> service.usedIn(slot).contains(volume));
     }
 }

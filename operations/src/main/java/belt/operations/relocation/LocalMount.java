@@ -1,5 +1,6 @@
 package belt.operations.relocation;
 
+import belt.client.ClaimSummary;
 import belt.client.JsonObject;
 import belt.client.ServiceField;
 import belt.client.ServiceSummary;
@@ -31,11 +32,14 @@ public record LocalMount(String type, String source) {
     }
 
     /// Those of a service that stay behind when its claimed volumes move.
-    public static List<LocalMount> unclaimed(ServiceSummary service) {
-        List<String> claimed =
-                List.of(service.labels().getOrDefault(ClaimLabel.NAME, "").split(",", -1));
+    public static List<LocalMount> unclaimed(ServiceSummary service, List<ClaimSummary> claims) {
+        var volumes = new ServiceVolumes(service.spec());
         return in(service.spec().object(ServiceField.task())).stream()
-                .filter(mount -> !claimed.contains(mount.source()))
+                .filter(mount -> {
+                    String name = ClaimLabel.forService(mount.source(), service.name());
+                    return !volumes.lists(name)
+                            && claims.stream().noneMatch(claim -> claim.volume().equals(name));
+                })
                 .toList();
     }
 

@@ -212,7 +212,7 @@ public final class Room {
                                 service.mode().equals("replicated")
                                         && service.desired() == 0
                                         && scheduling.of(service.id()).allows(PlannedNode.of(node)))
-                        .flatMap(service -> LocalMount.unclaimed(service).stream());
+                        .flatMap(service -> LocalMount.unclaimed(service, claims).stream());
         return Stream.concat(
                         claims.stream()
                                 .filter(claim -> claim.nodeId().equals(node.id()))

@@ -7,6 +7,7 @@ import belt.core.ClaimLabel;
 import belt.core.scale.Autoscale;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// The named volumes in a service's spec. A name that this class returns may contain the template `{{.Task.Slot}}`.
@@ -103,6 +104,13 @@ public record ServiceVolumes(JsonObject spec) {
 
     public boolean uses(String volume) {
         return contains(used(), volume);
+    }
+
+    /// Like {@link #uses}, but without the volumes of slots that were scaled away.
+    public boolean needs(String volume) {
+        return uses(volume)
+                && LongStream.rangeClosed(isJob() ? 0 : 1, Math.max(1, maxTasks()))
+                        .anyMatch(slot -> usedIn(slot).contains(volume));
     }
 
     /// The volumes of the task in a slot.

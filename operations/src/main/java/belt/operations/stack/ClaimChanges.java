@@ -9,6 +9,7 @@ import belt.operations.relocation.PlannedNode;
 import belt.operations.relocation.ServiceVolumes;
 import belt.operations.relocation.VolumeGroup;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Carries out the steps of a {@link ClaimPlan}. Each may be repeated.
 record ClaimChanges(ApiChanges manager) {
@@ -33,7 +34,12 @@ record ClaimChanges(ApiChanges manager) {
             return false;
         }
         Optional<NodeSummary> node =
-                group.volumes().stream()
+                Stream.concat(
+                                group.volumes().stream(),
+                                state.claims().keySet().stream()
+                                        .filter(volume ->
+                                                group.services().stream()
+                                                        .anyMatch(each -> each.needs(volume))))
                         .flatMap(volume -> state.holders(volume).stream())
                         .findFirst()
                         .map(PlannedNode::present)

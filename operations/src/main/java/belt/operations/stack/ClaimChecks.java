@@ -6,6 +6,7 @@ import belt.operations.relocation.PlannedNode;
 import belt.operations.relocation.ServiceVolumes;
 import belt.operations.relocation.VolumeGroup;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Refuses a deployment whose claims would hide data, stop a service or give a volume a second writer.
 record ClaimChecks(VolumeState state) {
@@ -32,8 +33,18 @@ record ClaimChecks(VolumeState state) {
     /// The data of a group must be on one node. Constraints that exclude a stored claim are found by
     /// {@link belt.operations.relocation.Forecast}.
     void requireCommonNode(VolumeGroup group) {
+        // a shared volume also ties the volumes of all slots to its node
+        Stream<String> ofSlots =
+                group.services().stream()
+                        .flatMap(service ->
+                                state.claims().keySet().stream()
+                                        .filter(volume ->
+                                                service.lists(volume) && service.needs(volume)));
         List<String> placed =
-                group.volumes().stream().filter(each -> !state.holders(each).isEmpty()).toList();
+                Stream.concat(group.volumes().stream(), ofSlots)
+                        .distinct()
+                        .filter(each -> !state.holders(each).isEmpty())
+                        .toList();
         for (String volume : placed) {
             PlannedNode node = state.holders(volume).getFirst();
             PlannedNode first = state.holders(placed.getFirst()).getFirst();

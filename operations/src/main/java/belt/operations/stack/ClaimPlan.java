@@ -84,6 +84,13 @@ public record ClaimPlan(
                         claimed.stream().filter(name -> !ServiceVolumes.isPerSlot(name)).toList(),
                         services)) {
             checks.requireCommonNode(group);
+            if (group.needsSeveralNodes(state.nodes())) {
+                notices.add(
+                        "the claim on %s keeps all tasks of %s on one node, but no node can run them all"
+                                .formatted(
+                                        String.join(", ", group.volumes()),
+                                        String.join(", ", group.serviceNames())));
+            }
             group.volumes().forEach(name -> steps.add(step(name, group, state)));
         }
         claimed.stream()

@@ -1,5 +1,6 @@
 package belt.operations.volume;
 
+import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceField;
@@ -55,11 +56,12 @@ public record VolumeMove(ClaimedVolume volume, String to) {
 
     /// What else the tasks of some volumes keep on their node, in words.
     public static Optional<String> findLoss(List<ClaimedVolume> group) {
+        List<ClaimSummary> claims = group.stream().map(ClaimedVolume::claim).toList();
         List<String> left =
                 group.stream()
                         .flatMap(volume -> volume.services().stream())
                         .flatMap(service ->
-                                LocalMount.unclaimed(service).stream()
+                                LocalMount.unclaimed(service, claims).stream()
                                         .map(mount -> mount.text() + " of " + service.name()))
                         .distinct()
                         .toList();

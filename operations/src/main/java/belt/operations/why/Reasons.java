@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Puts tasks and the scheduler's verdicts into a few sentences, however many there are. Pure functions.
@@ -56,10 +57,21 @@ final class Reasons {
     ///
     /// @param place names a task and its node
     static List<String> ofTasks(List<TaskSummary> tasks, Function<TaskSummary, String> place) {
+        Set<String> stopping =
+                tasks.stream()
+                        .filter(task -> task.running() && task.desired().equals("shutdown"))
+                        .map(Reasons::slot)
+                        .collect(Collectors.toSet());
         var lines =
                 new ArrayList<>(
                         grouped(
-                                tasks.stream().filter(Reasons::isLate).map(Reasons::state),
+                                tasks.stream()
+                                        .filter(Reasons::isLate)
+                                        .map(task ->
+                                                task.state().word().equals("ready")
+                                                                && stopping.contains(slot(task))
+                                                        ? "ready: it starts when the previous task has stopped"
+                                                        : state(task)),
                                 count -> Words.count(count, "task") + " "));
         List<TaskSummary> failed = tasks.stream().filter(Reasons::hasFailed).toList();
         findLastFailed(tasks)
@@ -74,6 +86,10 @@ final class Reasons {
                                                         .truncatedTo(ChronoUnit.SECONDS),
                                                 error(last))));
         return lines;
+    }
+
+    private static String slot(TaskSummary task) {
+        return task.serviceId() + "." + task.slot() + "." + task.nodeId();
     }
 
     /// The tasks of a large service that were not read, and that failed or are to run.

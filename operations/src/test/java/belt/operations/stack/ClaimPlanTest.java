@@ -3,6 +3,7 @@ package belt.operations.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.client.ClaimSummary;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.operations.compose.ComposeReader;
@@ -179,5 +180,30 @@ class ClaimPlanTest {
         var order = new StackStep.StopFirst("shop_a", "shop_data");
         assertThat(plan(service, "", NEW).steps()).contains(order);
         assertThat(plan(service, "x-belt: {overlap: true}", NEW).steps()).doesNotContain(order);
+    }
+
+    @Test
+    void aSharedVolumeCannotJoinSlotsOnDifferentNodes() {
+        var state =
+                new VolumeState(
+                        NODES,
+                        List.of(),
+                        Map.of(
+                                "d1",
+                                new ClaimSummary("d1", 1, "n1", "n1", false, null, false),
+                                "d2",
+                                new ClaimSummary("d2", 1, "n2", "n2", false, null, false)),
+                        Map.of(),
+                        Set.of());
+        StackSpec stack =
+                wanted(
+                        """
+                        services:
+                          a: {image: x, volumes: ['data:/data', 'dumps:/dumps'], deploy: {replicas: 2}}
+                          b: {image: x, volumes: ['dumps:/dumps']}
+                        volumes: {data: {name: 'd{{.Task.Slot}}'}, dumps: {}}
+                        """);
+        assertThatThrownBy(() -> ClaimPlan.of(stack, state, StackPlan.Leftovers.KEEP))
+                .hasMessageContainingAll("d1 is on n1", "d2 is on n2");
     }
 }
