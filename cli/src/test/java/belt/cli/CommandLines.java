@@ -223,6 +223,7 @@ final class CommandLines {
                     volume move data node2
                     volume restore data
                     volume backup data
+                    volume snapshots data
                     rebalance
                     node upgrade node2
                     upgrade

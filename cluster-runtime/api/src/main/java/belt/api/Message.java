@@ -22,6 +22,8 @@ import belt.model.TaskState;
 import belt.model.TaskStatus;
 import belt.model.Usage;
 import belt.model.VolumeClaim;
+import belt.model.backup.BackupEvent;
+import belt.model.backup.BackupPlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -896,4 +898,22 @@ public sealed interface Message {
 
     /// ↓ A claim that concerns this node has changed: send a {@link VolumeReport}.
     record ClaimsChanged() implements Message {}
+
+    // ---- backups ----
+
+    /// ↑ Asks for the plan of a backup task.
+    ///
+    /// @param event to be stored; null for none
+    /// @param lockOwners host names from repository locks
+    record BackupCall(
+            long number, TaskId task, @Nullable BackupEvent event, List<String> lockOwners)
+            implements Message {}
+
+    /// ↓ The answer to {@link BackupCall}.
+    ///
+    /// @param plan null if there is an error
+    /// @param running whether each lock owner is running, where that is known
+    record BackupReply(
+            long number, @Nullable BackupPlan plan, Map<String, Boolean> running, String error)
+            implements Message {}
 }

@@ -107,6 +107,8 @@ class MessageCodecTest {
                         "FoundName",
                         "VolumeReport",
                         "VolumeClaims",
-                        "ClaimsChanged");
+                        "ClaimsChanged",
+                        "BackupCall",
+                        "BackupReply");
     }
 }

@@ -760,6 +760,15 @@ public final class ClusterClient implements AutoCloseable {
         }
     }
 
+    /// The results of volume backups; empty under an older leader.
+    public List<BackupSummary> volumeBackups() {
+        try {
+            return list("/belt/v1/volume-backups").stream().map(BackupSummary::of).toList();
+        } catch (BeltException.NotFound _) {
+            return List.of();
+        }
+    }
+
     /// What each service uses, measured now.
     ///
     /// @throws BeltException.NotFound if the leader is of a version that cannot tell

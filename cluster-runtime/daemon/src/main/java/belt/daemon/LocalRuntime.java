@@ -1,5 +1,7 @@
 package belt.daemon;
 
+import belt.agent.backup.BackupExecutor;
+import belt.agent.backup.BackupSession;
 import belt.agent.container.ContainerExecutor;
 import belt.agent.container.ContainerNetworks;
 import belt.agent.describe.HostResources;
@@ -68,6 +70,8 @@ final class LocalRuntime implements NodeHost {
     private final @Nullable DockerEngine engine;
     private final @Nullable NodeImages images;
     private final @Nullable EngineVolumes volumes;
+
+    private final BackupSession backups = new BackupSession();
     private final SharedTimer timer = new SharedTimer();
     private final IngressForwarder forwarder = new IngressForwarder(timer);
     private final TunnelKeys tunnelKeys;
@@ -149,6 +153,11 @@ final class LocalRuntime implements NodeHost {
     @Override
     public Optional<EngineVolumes> volumes() {
         return Optional.ofNullable(volumes);
+    }
+
+    @Override
+    public Optional<BackupSession> backups() {
+        return Optional.of(backups);
     }
 
     @Override
@@ -302,6 +311,18 @@ final class LocalRuntime implements NodeHost {
                         networks == null ? null : networks.forProcesses());
         toClose.add(exec::close);
         executors.put(TaskRuntime.EXEC, exec);
+        if (volumes != null) {
+            var withBackups =
+                    new BackupExecutor(
+                            exec,
+                            stateDir.resolve("backup"),
+                            addresses.config().engine().orElseThrow(),
+                            volumes,
+                            backups,
+                            Clock.systemUTC());
+            toClose.add(withBackups::close);
+            executors.put(TaskRuntime.EXEC, withBackups);
+        }
         if (engine != null) {
             var container =
                     new ContainerExecutor(

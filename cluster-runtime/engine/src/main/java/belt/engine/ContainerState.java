@@ -33,6 +33,9 @@ public record ContainerState(
         @Nullable Instant finishedAt,
         Map<String, String> labels,
         List<OpenPort> ports) {
+    /// The health from a pause until the checks have a result again.
+    public static final String HEALTH_UNKNOWN = "unknown";
+
     public ContainerState {
         labels = Map.copyOf(labels);
         ports = List.copyOf(ports);

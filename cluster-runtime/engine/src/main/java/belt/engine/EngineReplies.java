@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Parses the engine's responses.
 final class EngineReplies {
+    private static final int DEFAULT_HEALTH_RETRIES = 3;
+
     private EngineReplies() {}
 
     static EngineFacts facts(JsonNode info, JsonNode version) {
@@ -79,7 +81,7 @@ final class EngineReplies {
                 state.path("Pid").asLong(),
                 state.path("ExitCode").asInt(),
                 error(state),
-                state.path("Health").path("Status").asText(),
+                health(json),
                 lastCheck(state.path("Health").path("Log")),
                 json.path("Config").path("Tty").asBoolean(),
                 time(state.path("FinishedAt").asText()),
@@ -153,5 +155,20 @@ final class EngineReplies {
     private static String error(JsonNode state) {
         String error = state.path("Error").asText();
         return error.isEmpty() && state.path("OOMKilled").asBoolean() ? "out of memory" : error;
+    }
+
+    /// The engine marks a container unhealthy when it pauses it, and keeps the mark until a check succeeds.
+    private static String health(JsonNode container) {
+        JsonNode health = container.path("State").path("Health");
+        String status = health.path("Status").asText();
+        int retries = container.path("Config").path("Healthcheck").path("Retries").asInt();
+        boolean failing =
+                health.path("FailingStreak").asInt(Integer.MAX_VALUE)
+                        >= (retries > 0 ? retries : DEFAULT_HEALTH_RETRIES);
+        return status.equals("unhealthy")
+                        && container.path("State").path("Running").asBoolean()
+                        && !failing
+                ? ContainerState.HEALTH_UNKNOWN
+                : status;
     }
 }

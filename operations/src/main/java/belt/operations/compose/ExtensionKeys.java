@@ -52,12 +52,26 @@ final class ExtensionKeys {
     private static final Shape BACKUP =
             Shape.keys(
                     Map.of(
-                            "repository", part -> part.read(ExtensionKeys::repository),
-                            "password", Shape.TEXT,
-                            "credentials", Shape.TEXT,
-                            "before", Shape.TEXT,
-                            "keep", Shape.COUNT,
-                            "schedule", ExtensionKeys::schedule));
+                            "repository",
+                            part -> part.read(ExtensionKeys::repository),
+                            "password",
+                            Shape.TEXT,
+                            "credentials",
+                            Shape.TEXT,
+                            "before",
+                            Shape.TEXT,
+                            "before_timeout",
+                            Shape.DURATION,
+                            "pause",
+                            Shape.FLAG,
+                            "max_pause",
+                            Shape.DURATION,
+                            "timeout",
+                            Shape.DURATION,
+                            "keep",
+                            Shape.COUNT,
+                            "schedule",
+                            ExtensionKeys::schedule));
 
     static final Shape VOLUME =
             Shape.keys(

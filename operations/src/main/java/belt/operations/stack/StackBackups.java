@@ -5,15 +5,19 @@ import belt.client.ServiceDocument;
 import belt.client.ServiceField;
 import belt.core.BeltException;
 import belt.core.ClaimLabel;
+import belt.core.Durations;
 import belt.core.yaml.YamlProblem;
+import belt.model.backup.BackupSettings;
 import belt.operations.file.Compose;
 import belt.operations.volume.BackupJob;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// Turns `x-belt.backup` of a stack's volumes into backup jobs.
 ///
@@ -29,8 +33,33 @@ record StackBackups(String stack, Compose compose) {
         return StackSpec.named(stack, key, compose, "volumes");
     }
 
+    /// Warnings about backups that protect less than they seem to.
+    List<String> notices() {
+        var notices = new ArrayList<>(findFolderNotice().stream().toList());
+        compose.section("services")
+                .forEach((name, service) -> {
+                    List<String> paused =
+                            StackVolumes.mounted(service)
+                                    .filter(key -> extension(key).has("backup") && pauses(key))
+                                    .toList();
+                    if (paused.stream()
+                                    .map(key -> extension(key).text("backup", "repository"))
+                                    .distinct()
+                                    .count()
+                            > 1) {
+                        notices.add(
+                                "volumes "
+                                        + String.join(", ", paused)
+                                        + " of service "
+                                        + name
+                                        + " are backed up at different moments; give them one repository to capture them together");
+                    }
+                });
+        return notices;
+    }
+
     /// Names the folders that backups go to: on a node's own disk they are lost with it.
-    Optional<String> findFolderNotice() {
+    private Optional<String> findFolderNotice() {
         List<String> folders =
                 compose.section("volumes").keySet().stream()
                         .map(key -> extension(key).text("backup", "repository"))
@@ -43,7 +72,7 @@ record StackBackups(String stack, Compose compose) {
                 : Optional.of(
                         "backups go to "
                                 + String.join(", ", folders)
-                                + " on the node that has the volume; unless all nodes mount one folder there, each has snapshots of its own, which are lost with it");
+                                + " on the node that has the volume; unless all nodes mount one folder there, the snapshots are lost with that node, and backups fail after a move");
     }
 
     /// The jobs that make backups, by their names.
@@ -86,7 +115,7 @@ record StackBackups(String stack, Compose compose) {
                                         key,
                                         "it has a backup, and no service but global ones mounts it"));
         var secrets = new ArrayList<JsonObject>();
-        for (String purpose : List.of(BackupJob.PASSWORD, BackupJob.CREDENTIALS)) {
+        for (String purpose : List.of(BackupSettings.PASSWORD, BackupSettings.CREDENTIALS)) {
             if (backup.has(purpose)) {
                 if (!compose.content().has("secrets", backup.text(purpose))) {
                     throw wrong(key, "its " + purpose + " is not defined below secrets")
@@ -99,6 +128,20 @@ record StackBackups(String stack, Compose compose) {
                                 .put(0400L, "mode"));
             }
         }
+        var settings =
+                new BackupSettings(
+                        volume,
+                        backup.text("repository"),
+                        backup.number("keep"),
+                        user,
+                        backup.text("before"),
+                        duration(key, "before_timeout", BackupSettings.DEFAULT_BEFORE_TIMEOUT),
+                        pauses(key)
+                                ? duration(key, "max_pause", BackupSettings.DEFAULT_MAX_PAUSE)
+                                : Duration.ZERO,
+                        duration(key, "timeout", BackupSettings.DEFAULT_TIMEOUT));
+        var labels = new TreeMap<>(settings.labels());
+        labels.put(ClaimLabel.NAME, volume);
         JsonObject service =
                 JsonObject.empty()
                         .put(secrets, "secrets")
@@ -110,10 +153,7 @@ record StackBackups(String stack, Compose compose) {
                                 "schedule")
                         .put("replicated-job", "deploy", "mode")
                         .put("none", "deploy", "restart_policy", "condition")
-                        .put(
-                                Map.of(ClaimLabel.NAME, volume, BackupJob.LABEL, volume),
-                                "deploy",
-                                "labels");
+                        .put(labels, "deploy", "labels");
         JsonObject spec =
                 ServiceForm.of(stack, job, service, compose)
                         .spec()
@@ -122,14 +162,22 @@ record StackBackups(String stack, Compose compose) {
                         .remove(ServiceField.IMAGE.path());
         return new ServiceDocument(spec)
                 .with(ServiceField.RUNTIME, ServiceDocument.EXEC)
-                .withCommand(
-                        BackupJob.command(
-                                volume,
-                                backup.text("repository"),
-                                backup.number("keep"),
-                                user,
-                                backup.text("before")))
+                .withCommand(BackupJob.commandForOlderNodes(settings))
                 .json();
+    }
+
+    private boolean pauses(String key) {
+        return !extension(key).has("backup", "pause") || extension(key).flag("backup", "pause");
+    }
+
+    private Duration duration(String key, String setting, Duration fallback) {
+        String text = extension(key).text("backup", setting);
+        Duration value = text.isEmpty() ? fallback : Durations.parse(text);
+        if (value.toSeconds() < 1 || value.toDays() > 365) {
+            throw wrong(
+                    key, setting + " must be between one second and one year, and it is " + text);
+        }
+        return value;
     }
 
     private BeltException wrong(String key, String why) {

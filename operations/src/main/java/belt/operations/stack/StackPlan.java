@@ -13,6 +13,7 @@ import belt.operations.plan.PlannedChange;
 import belt.operations.relocation.Forecast;
 import belt.operations.relocation.Relocation;
 import belt.operations.service.Dependency;
+import belt.operations.volume.BackupJob;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -388,5 +389,18 @@ public record StackPlan(String stack, List<StackStep> steps) {
             }
         }
         return forecast;
+    }
+
+    /// The steps that the backup jobs need, so that volumes can be restored before the application starts.
+    public StackPlan backupsOnly() {
+        return new StackPlan(
+                stack,
+                steps.stream()
+                        .filter(step ->
+                                step instanceof StackStep.CreateFile
+                                        || spec(step)
+                                                .anyMatch(spec ->
+                                                        spec.has("Labels", BackupJob.LABEL)))
+                        .toList());
     }
 }

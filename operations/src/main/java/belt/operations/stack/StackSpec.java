@@ -109,7 +109,7 @@ public record StackSpec(
 
     /// Warnings about the backups of volumes.
     public List<String> volumeNotices() {
-        return new StackBackups(name, compose).findFolderNotice().stream().toList();
+        return new StackBackups(name, compose).notices();
     }
 
     /// What a service waits for. A job with a schedule is not waited for.

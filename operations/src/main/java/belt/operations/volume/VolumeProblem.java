@@ -14,6 +14,12 @@ public enum VolumeProblem implements ProblemCode {
     COPY_FAILED(
             "volume.copy-failed",
             "Mend the cause that the message names, then run the command again: the data is whole where it was"),
+    REPOSITORY(
+            "volume.repository",
+            "Correct the cause that the message names, then run the command again"),
+    AMBIGUOUS_SNAPSHOT(
+            "volume.ambiguous-snapshot",
+            "List the snapshots with belt volume snapshots, and choose one with --snapshot"),
     NO_BACKUP("volume.no-backup", "Give the volume a backup in the compose file, and deploy it");
 
     private final String id;

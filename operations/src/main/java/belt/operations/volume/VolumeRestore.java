@@ -1,141 +1,275 @@
 package belt.operations.volume;
 
 import belt.client.ClusterClient;
-import belt.client.LogStream;
 import belt.client.NodeSummary;
-import belt.client.ServiceDocument;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
-import belt.client.TaskSummary;
 import belt.core.BeltException;
-import belt.operations.Progress;
+import belt.model.VolumeIdentity;
+import belt.model.backup.RepositoryRequest;
+import belt.model.backup.VolumeSnapshot;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
-import belt.operations.service.Convergence;
-import belt.operations.ssh.ClusterSsh;
-import belt.provider.Machine;
-import belt.provision.ssh.SshSession;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Optional;
 
-/// Brings a snapshot back. It is fetched beside the volume's data, so the tasks stop only for the exchange, and not at all if the fetch fails.
+/// Restores a snapshot together with those that were taken at the same moment. They are staged beside the present data, so tasks stop only
+/// for the exchange, and not at all if a download fails. An instance runs once.
 public final class VolumeRestore {
-    /// What restic prints first.
-    private static final Pattern RESTORING =
-            Pattern.compile("(?i)snapshot (\\w{8}) of .* at (\\S+ [\\d:]{8})\\S* (\\S+)");
-
-    private static final int LOG_TAIL = 20;
-
     private final ClusterContext context;
     private final Apis apis;
+    private final BackupJob job;
+    private final NodeSummary target;
+    private final List<ClaimedVolume> claimed;
+    private final ClaimedVolume volume;
 
-    public VolumeRestore(ClusterContext context) {
+    /// The volume, and the others that its tasks use.
+    private final List<ClaimedVolume> group;
+
+    /// What to restore from the repository of each job.
+    private final Map<BackupJob, List<VolumeSnapshot>> chosen = new LinkedHashMap<>();
+
+    /// @param target the node that has the volumes afterwards
+    /// @throws BeltException.Refused if a service would not run afterwards
+    public VolumeRestore(ClusterContext context, BackupJob job, NodeSummary target)
+            throws InterruptedException {
         this.context = context;
         this.apis = Apis.of(context);
+        this.job = job;
+        this.target = target;
+        ClusterClient manager = apis.manager().client();
+        this.claimed = ClaimedVolume.list(manager);
+        this.volume =
+                findClaimed(job.volume())
+                        .orElseGet(() -> ClaimedVolume.unclaimed(manager, job.volume(), target));
+        this.group = VolumeMove.together(claimed, volume);
+        if (changesNode()) {
+            VolumeMove.requireFit(manager, group, target);
+        }
+        group.forEach(VolumeMove::requireRestarts);
     }
 
-    /// @param snapshot an id of restic's, or `latest`
-    /// @param target the node that has the volume afterwards
-    public void run(ClaimedVolume volume, String snapshot, NodeSummary target)
-            throws InterruptedException {
-        Machine machine = NodeSelection.one(context, target.hostname());
-        try (SshSession session =
-                new ClusterSsh(context)
-                        .client(List.of(machine))
-                        .connect(ClusterSsh.target(machine))) {
-            VolumeFolder folder =
-                    VolumeMover.folder(
-                            session,
-                            apis.changes(apis.of(machine)).createVolume(volume.name(), Map.of()));
-            context.out()
-                    .say(
-                            "fetching the snapshot "
-                                    + snapshot
-                                    + " of "
-                                    + volume.name()
-                                    + " to "
-                                    + target.hostname());
-            fetch(BackupJob.require(volume), snapshot, target);
-            VolumeMover.Work exchange =
-                    () -> folder.run("put the snapshot in place", VolumeScripts.TAKE_OVER);
-            if (volume.reachable()) {
-                new VolumeMover(context)
-                        .whileStopped(
-                                List.of(volume),
-                                NodeSelection.one(context, volume.claim().hostname()),
-                                target,
-                                exchange);
-            } else {
-                exchange.run();
-                apis.changes(apis.manager().client()).putClaim(volume.claim(), target, false);
+    private Optional<ClaimedVolume> findClaimed(String name) {
+        return claimed.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    private boolean changesNode() {
+        return !target.id().equals(volume.claim().nodeId());
+    }
+
+    /// The claimed volumes whose data may be replaced. Which of them are depends on the snapshot.
+    public List<String> affected() {
+        return claimed.stream()
+                .filter(each ->
+                        BackupJob.find(each.services(), each.name())
+                                .filter(other -> {
+                                    boolean sameRepository =
+                                            other.settings()
+                                                    .repository()
+                                                    .equals(job.settings().repository());
+                                    // Until the application is deployed, nothing shows which
+                                    // volumes belong to one task.
+                                    boolean undeployed =
+                                            each.services().size() == 1
+                                                    && volume.services().size() == 1
+                                                    && other.stackLabels()
+                                                            .equals(job.stackLabels());
+                                    return group.contains(each)
+                                            ? sameRepository || (changesNode() && !each.reachable())
+                                            : sameRepository && undeployed;
+                                })
+                                .isPresent())
+                .map(ClaimedVolume::name)
+                .toList();
+    }
+
+    /// What the operator has to accept; empty if the volumes have no data in this cluster yet.
+    public Optional<String> findLoss() {
+        return affected().isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "what was written to "
+                                + String.join(", ", affected())
+                                + " since the snapshot is lost"
+                                + VolumeMove.findLoss(group)
+                                        .filter(_ -> changesNode())
+                                        .map(loss -> "; " + loss)
+                                        .orElse(""));
+    }
+
+    /// @param snapshot the beginning of an id, or `latest`
+    /// @return the restored volumes
+    public List<String> run(String snapshot) throws InterruptedException {
+        if (!new VolumeHandover(context, group, target).supportsIdentities()) {
+            throw BackupRepository.tooOld(target);
+        }
+        choose(job, snapshot);
+        for (ClaimedVolume other : group) {
+            if (!chosenVolumes().contains(other.name())) {
+                handleUncaptured(other, snapshot);
             }
         }
-        new Convergence(context, apis).await(volume.runningServices(), Progress.NONE, false);
-    }
-
-    /// By a job like the backup's, since only the cluster has the password.
-    private void fetch(ServiceSummary backup, String snapshot, NodeSummary target)
-            throws InterruptedException {
-        String name = backup.name().replaceFirst("backup$", "fetch");
-        var made = new ServiceDocument(backup.spec());
-        ServiceDocument job =
-                made.with(ServiceField.NAME, name)
-                        .with(
-                                ServiceField.LABELS,
-                                Map.of(
-                                        BackupJob.LABEL,
-                                        backup.labels().getOrDefault(BackupJob.LABEL, "")))
-                        .with(ServiceField.CONSTRAINTS, List.of("node.id==" + target.id()))
-                        .withCommand(BackupJob.restoring(made.command(), snapshot));
-        ApiChanges manager = apis.changes(apis.manager().client());
-        // of a run that was killed
-        manager.client()
-                .findService(name)
-                .filter(left -> left.labels().containsKey(BackupJob.LABEL))
-                .ifPresent(left -> manager.removeService(left.id()));
-        String id = manager.createService(job.json());
+        ClusterClient manager = apis.manager().client();
+        List<ClaimedVolume> restored =
+                chosenVolumes().stream()
+                        .map(name ->
+                                findClaimed(name)
+                                        .orElseGet(() ->
+                                                ClaimedVolume.unclaimed(manager, name, target)))
+                        .toList();
+        var handover = new VolumeHandover(context, restored, target);
+        var copies = new HashMap<String, VolumeIdentity>();
         try {
-            new Convergence(context, apis).awaitRun(name);
-            sayWhich(manager.client(), id);
-        } catch (BeltException.OperationFailed e) {
-            var failed =
-                    new BeltException.OperationFailed(
-                            VolumeProblem.COPY_FAILED,
-                            "the snapshot "
-                                    + snapshot
-                                    + " was not fetched, and the volume is as it was",
-                            e);
-            throw failed.withDetail(e.detail().orElse(String.valueOf(e.getMessage())))
-                    .withRemedy("belt logs " + backup.name());
+            for (Map.Entry<BackupJob, List<VolumeSnapshot>> source : chosen.entrySet()) {
+                var fetches = new ArrayList<RepositoryRequest.Fetch>();
+                for (VolumeSnapshot each : source.getValue()) {
+                    VolumeIdentity identity =
+                            identity(
+                                    handover, ClaimedVolume.require(restored, each.volume()), each);
+                    copies.put(each.volume(), identity);
+                    fetches.add(new RepositoryRequest.Fetch(each, identity, job.stackLabels()));
+                }
+                fetch(source.getKey(), fetches);
+            }
+            handover.run(() -> copies);
         } finally {
-            manager.removeService(id);
+            if (!handover.mayHaveCommitted()) {
+                discard(copies);
+            }
+        }
+        handover.awaitServices();
+        return chosenVolumes();
+    }
+
+    /// A snapshot of another data set begins a new one, so that later backups expire the snapshots of neither.
+    private static VolumeIdentity identity(
+            VolumeHandover handover, ClaimedVolume volume, VolumeSnapshot snapshot)
+            throws InterruptedException {
+        VolumeIdentity next = handover.nextIdentity(volume);
+        return snapshot.dataSet().isEmpty() || snapshot.dataSet().equals(next.id())
+                ? next
+                : VolumeIdentity.create();
+    }
+
+    private List<String> chosenVolumes() {
+        return chosen.values().stream().flatMap(List::stream).map(VolumeSnapshot::volume).toList();
+    }
+
+    private void choose(BackupJob source, String wanted) throws InterruptedException {
+        SnapshotChoice choice;
+        try {
+            choice =
+                    SnapshotChoice.of(
+                            new BackupRepository(context, apis, source, target).list(),
+                            source.volume(),
+                            findClaimed(source.volume()).map(ClaimedVolume::claim));
+        } catch (BeltException.OperationFailed e) {
+            throw notFetched(e);
+        }
+        VolumeSnapshot snapshot = choice.require(wanted);
+        context.out()
+                .say(
+                        "fetching the snapshot "
+                                + wanted
+                                + " of "
+                                + source.volume()
+                                + " to "
+                                + target.hostname()
+                                + ": it is "
+                                + choice.describe(snapshot));
+        if (!snapshot.complete()) {
+            context.out()
+                    .warn(
+                            "this snapshot is not from a successful backup: files may be missing or inconsistent");
+        }
+        List<ServiceSummary> services = apis.manager().client().services();
+        var snapshots = new ArrayList<VolumeSnapshot>();
+        for (VolumeSnapshot each : choice.listing().capturedWith(snapshot)) {
+            String name = each.volume();
+            boolean allowed =
+                    findClaimed(name).isPresent()
+                            ? affected().contains(name)
+                            : BackupJob.find(services, name).isPresent();
+            if (allowed && !chosenVolumes().contains(name)) {
+                snapshots.add(each);
+            } else {
+                context.out()
+                        .warn(
+                                "snapshot "
+                                        + each.shortId()
+                                        + " of "
+                                        + name
+                                        + " is from the same moment, and is not restored");
+            }
+        }
+        chosen.put(source, snapshots);
+    }
+
+    /// Deals with a volume of the same task that was not captured with the snapshot. It must not stay behind on another node.
+    private void handleUncaptured(ClaimedVolume other, String snapshot)
+            throws InterruptedException {
+        String problem =
+                "volume "
+                        + other.name()
+                        + " belongs to the same task and was not captured with this snapshot";
+        Optional<BackupJob> own = BackupJob.find(other.services(), other.name());
+        if (!changesNode()) {
+            context.out().warn(problem + ": it keeps its data");
+        } else if (!other.reachable()
+                && own.isPresent()
+                && snapshot.equals(SnapshotChoice.LATEST)) {
+            context.out().warn(problem + ": it gets its own latest snapshot");
+            choose(own.get(), snapshot);
+        } else {
+            throw new BeltException.Refused(
+                            VolumeProblem.CANNOT_MOVE,
+                            problem + ", so it would stay on " + other.claim().hostname())
+                    .withDetail("move the task's volumes first, then restore")
+                    .withRemedy(
+                            "belt volume move "
+                                    + (other.reachable() ? "" : "--no-copy ")
+                                    + other.name()
+                                    + " "
+                                    + target.hostname());
         }
     }
 
-    /// The latest one is old if the nodes do not share the repository, or backups have failed.
-    private void sayWhich(ClusterClient manager, String job) {
-        for (TaskSummary task : manager.tasks(Map.of("service", List.of(job)))) {
-            try (LogStream lines = manager.taskLogs(task.id(), LOG_TAIL, false)) {
-                for (var line = lines.next(); line.isPresent(); line = lines.next()) {
-                    RESTORING
-                            .matcher(line.get().text())
-                            .results()
-                            .forEach(found ->
-                                    context.out()
-                                            .say(
-                                                    "it is "
-                                                            + found.group(1)
-                                                            + ", made at "
-                                                            + found.group(2)
-                                                            + " "
-                                                            + found.group(3)));
-                }
-            } catch (BeltException e) {
-                context.out().detail("the time of the snapshot is not known: " + e.getMessage());
-            }
+    private void fetch(BackupJob source, List<RepositoryRequest.Fetch> fetches)
+            throws InterruptedException {
+        try {
+            new BackupRepository(context, apis, source, target).fetch(fetches);
+        } catch (BeltException.OperationFailed e) {
+            throw notFetched(e);
+        }
+    }
+
+    private BeltException notFetched(BeltException cause) {
+        return cause.code() != VolumeProblem.REPOSITORY
+                ? cause
+                : new BeltException.OperationFailed(
+                                VolumeProblem.COPY_FAILED,
+                                "the snapshot was not fetched, and the volume is as it was",
+                                cause)
+                        .withDetail(String.valueOf(cause.getMessage()))
+                        .withRemedy("belt volume snapshots " + job.volume());
+    }
+
+    private void discard(Map<String, VolumeIdentity> copies) throws InterruptedException {
+        try {
+            ApiChanges node = apis.changes(apis.of(NodeSelection.one(context, target.hostname())));
+            copies.forEach((name, identity) -> node.disk(name).discard(name, identity));
+        } catch (BeltException e) {
+            context.out()
+                    .warn(
+                            "the downloaded data stays on "
+                                    + target.hostname()
+                                    + " until it expires: "
+                                    + e.getMessage());
         }
     }
 }

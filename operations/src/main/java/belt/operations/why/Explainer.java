@@ -21,6 +21,7 @@ import belt.operations.route.RouteStates;
 import belt.operations.service.JobRun;
 import belt.operations.service.TaskName;
 import belt.operations.state.StateProblem;
+import belt.operations.volume.BackupHealth;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -199,9 +200,20 @@ public final class Explainer {
                                 + " of "
                                 + Words.count(Math.toIntExact(service.desired()), "task")
                                 + (service.desired() == 1 ? " runs" : " run");
-        return withScaling(
-                withRoutes(ofTasks("service", service.name(), state, service, sample), service),
+        return withBackups(
+                withScaling(
+                        withRoutes(
+                                ofTasks("service", service.name(), state, service, sample),
+                                service),
+                        service),
                 service);
+    }
+
+    private Explanation withBackups(Explanation why, ServiceSummary service) {
+        var reasons = new ArrayList<>(why.reasons());
+        reasons.addAll(BackupHealth.explain(client, services, service, clock.instant()));
+        return new Explanation(
+                why.kind(), why.name(), why.state(), reasons, why.nodes(), why.next());
     }
 
     private static long running(TaskSummary.Sample sample) {

@@ -41,6 +41,9 @@ final class StackDeploy implements Command {
     private final Opt<Boolean> registryAuth =
             Opt.flag("--with-registry-auth")
                     .help("let nodes pull with what docker login keeps here");
+    private final Opt<Boolean> backupsOnly =
+            Opt.flag("--backups-only")
+                    .help("deploy only the backup jobs, to restore volumes first");
     private final Opt<Boolean> detach = Opt.flag("-d, --detach").help("do not wait until it runs");
 
     @Override
@@ -50,7 +53,14 @@ final class StackDeploy implements Command {
                         "stack deploy",
                         "Run what compose files describe, or change it to that")
                 .arguments("STACK")
-                .options(compose.files, compose.variables, prune, resolve, registryAuth, detach)
+                .options(
+                        compose.files,
+                        compose.variables,
+                        prune,
+                        resolve,
+                        registryAuth,
+                        backupsOnly,
+                        detach)
                 .example(
                         "belt stack deploy -c compose.yaml shop", "shows the difference, then acts")
                 .example("belt stack deploy -c compose.yaml --plan shop", "what would change")
@@ -99,6 +109,9 @@ final class StackDeploy implements Command {
                     return call.has(detach) ? whole.detached() : whole;
                 };
         StackPlan plan = planner.get();
+        if (call.has(backupsOnly)) {
+            return deployBackups(call, apis, plan.backupsOnly());
+        }
         var guard = new RelocationGuard(call, plan.relocation(manager));
         return Execution.of(call, plan.planned())
                 .binding(plan.specs())
@@ -113,18 +126,34 @@ final class StackDeploy implements Command {
                 });
     }
 
-    private void finish(Call call, Apis apis, StackSpec wanted, StackPlan plan)
+    private static int deployBackups(Call call, Apis apis, StackPlan plan)
             throws InterruptedException {
-        if (!call.has(detach)) {
-            new ConvergenceDisplay(call, apis)
-                    .await(List.copyOf(wanted.services().keySet()), !plan.changes());
-        }
+        return Execution.of(call, plan.planned())
+                .binding(plan.specs())
+                .showing(call.out()::announce)
+                .run(() -> {
+                    new StackRun(call.invocation(), apis).run(plan);
+                    printResult(call, plan);
+                    call.out().next("belt volume restore VOLUME NODE");
+                });
+    }
+
+    private static void printResult(Call call, StackPlan plan) {
         if (call.out().structured()) {
             plan.planned().forEach(call.out()::plan);
             call.out().expectResults();
         } else if (!plan.changes()) {
             call.out().line("nothing to do");
         }
+    }
+
+    private void finish(Call call, Apis apis, StackSpec wanted, StackPlan plan)
+            throws InterruptedException {
+        if (!call.has(detach)) {
+            new ConvergenceDisplay(call, apis)
+                    .await(List.copyOf(wanted.services().keySet()), !plan.changes());
+        }
+        printResult(call, plan);
         if (!call.has(detach)) {
             RouteReport.show(call, apis, wanted.services().keySet());
         }

@@ -16,17 +16,20 @@ import belt.operations.invocation.Risks;
 import belt.operations.plan.PlannedChange;
 import belt.operations.volume.BackupJob;
 import belt.operations.volume.ClaimedVolume;
-import belt.operations.volume.VolumeMove;
+import belt.operations.volume.SnapshotChoice;
 import belt.operations.volume.VolumeProblem;
 import belt.operations.volume.VolumeRestore;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// `belt volume restore`.
 final class RestoreCommand implements Command {
-    private static final String LATEST = "latest";
 
     private final Opt<String> snapshot =
-            Opt.of("--snapshot", "ID", RestoreCommand::snapshot).orElse(LATEST).help("which one");
+            Opt.of("--snapshot", "ID", RestoreCommand::snapshot)
+                    .orElse(SnapshotChoice.LATEST)
+                    .help("which one");
 
     @Override
     public Spec spec() {
@@ -36,13 +39,13 @@ final class RestoreCommand implements Command {
                 .example("belt volume restore shop_data node3", "after its node was lost")
                 .example(
                         "belt volume restore --snapshot 4bba301e shop_data",
-                        "where it is; ids: belt logs shop_data-backup")
+                        "where it is; ids: belt volume snapshots shop_data")
                 .note(
-                        "Its tasks stop only after the snapshot is fetched. It needs --accept-risk data-loss.");
+                        "Volumes that were captured together are restored together. Their tasks stop only after the download. Replacing data needs --accept-risk data-loss.");
     }
 
     private static String snapshot(String text) {
-        if (!text.matches(LATEST + "|[0-9a-f]{4,64}")) {
+        if (!text.matches(SnapshotChoice.LATEST + "|[0-9a-f]{4,64}")) {
             throw new IllegalArgumentException(
                     "neither latest nor the id of a snapshot, as in 4bba301e");
         }
@@ -52,56 +55,65 @@ final class RestoreCommand implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         ClusterClient manager = call.apis().manager().client();
-        ClaimedVolume volume = ClaimedVolume.require(ClaimedVolume.list(manager), call.argument(0));
-        BackupJob.require(volume);
+        BackupJob job = BackupJob.require(manager, call.argument(0));
         NodeSummary node =
                 call.arguments().size() > 1
                         ? NodeNames.require(manager, call.argument(1))
-                        : volume.node()
-                                .filter(_ -> volume.reachable())
-                                .orElseThrow(() ->
-                                        new BeltException.InvalidInput(
-                                                        VolumeProblem.CANNOT_MOVE,
+                        : presentNode(manager, job.volume());
+        var restore =
+                new VolumeRestore(ClusterContext.of(call.invocation(), call.cluster()), job, node);
+        List<PlannedChange> plan =
+                Stream.concat(Stream.of(job.volume()), restore.affected().stream())
+                        .distinct()
+                        .map(name ->
+                                PlannedChange.update(
+                                        "volume",
+                                        name,
+                                        (name.equals(job.volume())
+                                                        ? "the snapshot " + call.get(snapshot)
+                                                        : "its matching snapshot, if there is one")
+                                                + ", on "
+                                                + node.hostname()))
+                        .toList();
+        return Execution.of(call, plan)
+                .guarded(() ->
+                        restore.findLoss()
+                                .ifPresent(loss ->
+                                        Risks.accept(call.invocation(), loss, Risk.DATA_LOSS)))
+                .run(() -> {
+                    try (var _ = call.interrupts().during(call.again())) {
+                        restore.run(call.get(snapshot))
+                                .forEach(name ->
+                                        call.out()
+                                                .result(
+                                                        Result.of("volume", name, "restored"),
+                                                        name));
+                    }
+                });
+    }
+
+    private static NodeSummary presentNode(ClusterClient manager, String name) {
+        Optional<ClaimedVolume> volume =
+                ClaimedVolume.list(manager).stream()
+                        .filter(each -> each.name().equals(name))
+                        .findFirst();
+        return volume.filter(ClaimedVolume::reachable)
+                .flatMap(ClaimedVolume::node)
+                .orElseThrow(() ->
+                        new BeltException.InvalidInput(
+                                        VolumeProblem.CANNOT_MOVE,
+                                        volume.map(each ->
                                                         "the node of volume "
-                                                                + volume.name()
+                                                                + name
                                                                 + " is "
-                                                                + (volume.node().isEmpty()
+                                                                + (each.node().isEmpty()
                                                                         ? "gone"
                                                                         : "down")
                                                                 + ": name another")
-                                                .withRemedy(
-                                                        "belt volume restore "
-                                                                + volume.name()
-                                                                + " NODE"));
-        if (!node.id().equals(volume.claim().nodeId())) {
-            VolumeMove.requireFit(manager, List.of(volume), node);
-        }
-        VolumeMove.requireRestarts(volume);
-        return Execution.of(
-                        call,
-                        PlannedChange.update(
-                                "volume",
-                                volume.name(),
-                                "the snapshot " + call.get(snapshot) + ", on " + node.hostname()))
-                .guarded(() ->
-                        Risks.accept(
-                                call.invocation(),
-                                "what was written to "
-                                        + volume.name()
-                                        + " since the snapshot is lost"
-                                        + VolumeMove.findLoss(List.of(volume))
-                                                .filter(_ ->
-                                                        !node.id().equals(volume.claim().nodeId()))
-                                                .map(loss -> "; " + loss)
-                                                .orElse(""),
-                                Risk.DATA_LOSS))
-                .run(() -> {
-                    try (var _ = call.interrupts().during(call.again())) {
-                        new VolumeRestore(ClusterContext.of(call.invocation(), call.cluster()))
-                                .run(volume, call.get(snapshot), node);
-                    }
-                    call.out()
-                            .result(Result.of("volume", volume.name(), "restored"), volume.name());
-                });
+                                                .orElse(
+                                                        "volume "
+                                                                + name
+                                                                + " has no node yet: name one"))
+                                .withRemedy("belt volume restore " + name + " NODE"));
     }
 }

@@ -3,6 +3,7 @@ package belt.cli.command.volume;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ServiceSummary;
@@ -11,17 +12,25 @@ import belt.operations.plan.PlannedChange;
 import belt.operations.service.Convergence;
 import belt.operations.service.JobStart;
 import belt.operations.volume.BackupJob;
+import belt.operations.volume.BackupRepository;
 import belt.operations.volume.ClaimedVolume;
 
 /// `belt volume backup`.
 final class VolumeBackup implements Command {
+    private final Opt<Boolean> newRepository =
+            Opt.flag("--new-repository")
+                    .help("accept that the repository is missing or was replaced");
+
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.SERVICES, "volume backup", "Back a volume up now")
                 .arguments("VOLUME")
+                .options(newRepository)
                 .example("belt volume backup shop_data", "beside those of its schedule")
-                .example("belt logs shop_data-backup", "each run ends with the list of snapshots")
-                .note("The compose file names repository and password: docs/reference/volumes.md.");
+                .example(
+                        "belt volume backup --new-repository shop_data",
+                        "after the repository was lost")
+                .note("The compose file names repository and password: docs/reference/backups.md.");
     }
 
     @Override
@@ -30,19 +39,30 @@ final class VolumeBackup implements Command {
         ClaimedVolume volume =
                 ClaimedVolume.require(
                         ClaimedVolume.list(apis.manager().client()), call.argument(0));
-        ServiceSummary job = BackupJob.require(volume);
+        BackupJob backup = BackupJob.require(apis.manager().client(), volume.name());
+        ServiceSummary job = backup.service();
         return Execution.of(
                         call,
                         PlannedChange.create(
                                 "snapshot", volume.name(), "by a run of " + job.name()))
                 .run(() -> {
+                    if (call.has(newRepository)) {
+                        new BackupRepository(
+                                        call.invocation(),
+                                        apis,
+                                        backup,
+                                        apis.manager()
+                                                .client()
+                                                .requireNode(volume.claim().nodeId()))
+                                .startNew();
+                    }
                     JobStart.start(apis.changes(apis.manager().client()), job);
                     try (var _ = call.interrupts().watching("belt logs " + job.name())) {
                         new Convergence(call.invocation(), apis).awaitRun(job.name());
                     }
                     call.out()
                             .result(Result.of("volume", volume.name(), "backed up"), volume.name());
-                    call.out().next("belt logs " + job.name());
+                    call.out().next("belt volume snapshots " + volume.name());
                 });
     }
 }

@@ -9,7 +9,13 @@ import org.jspecify.annotations.Nullable;
 public final class VolumeCommands implements Catalog {
     @Override
     public List<String> names() {
-        return List.of("volume ls", "volume move", "volume backup", "volume restore", "volume rm");
+        return List.of(
+                "volume ls",
+                "volume move",
+                "volume backup",
+                "volume snapshots",
+                "volume restore",
+                "volume rm");
     }
 
     @Override
@@ -18,6 +24,7 @@ public final class VolumeCommands implements Catalog {
             case "volume ls" -> new VolumeLs();
             case "volume move" -> new MoveCommand();
             case "volume backup" -> new VolumeBackup();
+            case "volume snapshots" -> new VolumeSnapshots();
             case "volume restore" -> new RestoreCommand();
             case "volume rm" -> new VolumeRm();
             default -> null;

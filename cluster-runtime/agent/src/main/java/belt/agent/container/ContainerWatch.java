@@ -140,6 +140,14 @@ final class ContainerWatch implements AutoCloseable {
         } finally {
             looks.release();
         }
+        // The engine sends no event if the checks fail from here on.
+        if (state.filter(
+                        each ->
+                                each.health().equals(ContainerState.HEALTH_UNKNOWN)
+                                        && each.phase().equals("running"))
+                .isPresent()) {
+            later(() -> look(id));
+        }
         target.watcher.seen(state);
     }
 
@@ -164,7 +172,10 @@ final class ContainerWatch implements AutoCloseable {
 
         @Override
         public void event(EngineEvent event) {
-            if (event.died() || event.healthChanged() || event.action().equals("destroy")) {
+            if (event.died()
+                    || event.healthChanged()
+                    || event.action().equals("destroy")
+                    || event.action().equals("unpause")) {
                 look(event.containerId());
             }
         }

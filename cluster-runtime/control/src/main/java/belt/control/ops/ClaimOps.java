@@ -9,6 +9,7 @@ import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
+import belt.model.backup.BackupStatus;
 import belt.store.Action;
 import belt.store.Proposer;
 import belt.store.Store;
@@ -94,6 +95,11 @@ public final class ClaimOps {
     /// @throws belt.core.BeltException.Conflict as {@link #put}
     public void remove(String volume, long version) {
         var actions = new ArrayList<Action>(List.of(new Action.RemoveClaim(volume, version)));
+        store.read(view -> view.resource(BackupStatus.KIND, volume))
+                .ifPresent(status ->
+                        actions.add(
+                                new Action.RemoveResource(
+                                        status.kind(), volume, status.meta().version())));
         store.read(view -> view.claim(volume).flatMap(claim -> withdrawReport(view, claim)))
                 .ifPresent(actions::add);
         committed(actions.toArray(Action[]::new));

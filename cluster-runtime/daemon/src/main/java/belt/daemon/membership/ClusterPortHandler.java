@@ -180,6 +180,8 @@ public final class ClusterPortHandler implements StreamListener {
             case Message.DetachRequest request ->
                     aside(() -> leader.attachments().detach(link.nodeId(), request));
             case ImageMessage.ToLeader request -> leader.images().received(link, request);
+            case Message.BackupCall call ->
+                    aside(() -> link.send(leader.backups().answer(link.nodeId(), call)));
             case Message.SpotNotice notice ->
                     aside(() -> leader.spot().noticed(link.nodeId(), notice));
             case Message.UsageReport report -> leader.surveys().received(link.nodeId(), report);

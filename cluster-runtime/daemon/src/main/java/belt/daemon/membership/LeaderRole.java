@@ -8,6 +8,7 @@ import belt.control.dispatcher.LogBroker;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.control.https.Https;
 import belt.control.image.ImageTracker;
+import belt.control.ops.BackupOps;
 import belt.control.ops.NodeAttachments;
 import belt.control.ops.SpotDrain;
 import belt.control.push.InfluxPush;
@@ -32,6 +33,7 @@ public final class LeaderRole implements AutoCloseable {
     private final RaftMembership membership;
     private final NodeAttachments attachments;
     private final SpotDrain spot;
+    private final BackupOps backups;
     private final InfluxPush push;
     private final Https https;
     private final ImageTracker images;
@@ -49,6 +51,7 @@ public final class LeaderRole implements AutoCloseable {
         this.dispatcher = new Dispatcher(store, proposer, managers, logs, dispatching, clock);
         this.attachments = new NodeAttachments(store, proposer);
         this.roles = new Roles(store, proposer, membership, self);
+        this.backups = new BackupOps(store, proposer);
         this.spot = new SpotDrain(store, proposer);
         this.push = new InfluxPush(store, clock);
         this.https = new Https(store, proposer, clock);
@@ -84,6 +87,10 @@ public final class LeaderRole implements AutoCloseable {
     /// As {@link ControlLoops#findScalingState}.
     public Optional<String> findScalingState(ServiceId service) {
         return loops.findScalingState(service);
+    }
+
+    public BackupOps backups() {
+        return backups;
     }
 
     public SpotDrain spot() {

@@ -1,5 +1,6 @@
 package belt.daemon.membership;
 
+import belt.agent.backup.BackupSession;
 import belt.agent.image.NodeImages;
 import belt.agent.network.LeaderDirectory;
 import belt.agent.task.Executor;
@@ -56,6 +57,11 @@ public interface NodeRuntime {
 
     /// Empty on a node without an engine.
     default Optional<EngineVolumes> volumes() {
+        return Optional.empty();
+    }
+
+    /// The calls of backup jobs to the leader; empty on a node that runs none.
+    default Optional<BackupSession> backups() {
         return Optional.empty();
     }
 }

@@ -297,6 +297,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     public void connected(Message.Welcome welcome) {
         runtime.heartbeat(welcome.heartbeat());
         renewal.connected();
+        runtime.backups().ifPresent(each -> each.connected(welcome, this::send));
         images().ifPresent(ImageExchange::report);
         announce(); // after a reconnect the leader may be another one
     }
@@ -340,6 +341,8 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
             case Message.RaftJoined answer -> raftJoined(answer);
             case Message.MeasureUsage request -> usage.measure(request);
             case Message.AttachReply reply -> attachments.received(reply);
+            case Message.BackupReply reply ->
+                    runtime.backups().ifPresent(each -> each.received(reply));
             case Message.FoundName reply ->
                     runtime.directory().ifPresent(each -> each.received(reply));
             case ImageMessage.Reply reply -> images().ifPresent(each -> each.received(reply));

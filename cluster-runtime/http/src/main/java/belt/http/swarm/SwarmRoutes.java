@@ -41,6 +41,7 @@ import belt.http.swarm.service.RandomName;
 import belt.http.swarm.service.ServicesApi;
 import belt.http.swarm.service.TasksApi;
 import belt.http.swarm.service.UsageApi;
+import belt.http.swarm.service.VolumeBackupsApi;
 import belt.model.FileKind;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -109,6 +110,7 @@ public final class SwarmRoutes {
         new PlacementApi(gate).addTo(router);
         new UsageApi(gate).addTo(router);
         new ClaimsApi(gate).addTo(router);
+        new VolumeBackupsApi(gate).addTo(router);
         new HistoryApi(gate).addTo(router);
         new MetricsApi(local, own).addTo(router);
         new OverviewApi(gate, local, trend).addTo(router);

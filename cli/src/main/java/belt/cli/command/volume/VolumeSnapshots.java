@@ -1,0 +1,97 @@
+package belt.cli.command.volume;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Execution;
+import belt.cli.command.Spec;
+import belt.cli.command.node.NodeNames;
+import belt.cli.output.View;
+import belt.client.ClaimSummary;
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.core.ByteSize;
+import belt.model.backup.VolumeSnapshot;
+import belt.operations.api.Apis;
+import belt.operations.plan.PlannedChange;
+import belt.operations.volume.BackupJob;
+import belt.operations.volume.BackupRepository;
+import belt.operations.volume.SnapshotChoice;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+
+/// `belt volume snapshots`.
+final class VolumeSnapshots implements Command {
+    @Override
+    public Spec spec() {
+        return Spec.of(Spec.Group.SERVICES, "volume snapshots", "List the snapshots of a volume")
+                .arguments("VOLUME [NODE]")
+                .example("belt volume snapshots shop_data", "oldest first")
+                .example("belt volume snapshots shop_data node3", "as node3 sees the repository")
+                .note(
+                        "A short job on the node reads the repository, because only the cluster has its password.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        Apis apis = call.apis();
+        ClusterClient manager = apis.manager().client();
+        BackupJob job = BackupJob.require(manager, call.argument(0));
+        Optional<ClaimSummary> claim =
+                manager.claims().stream()
+                        .filter(each -> each.volume().equals(job.volume()))
+                        .findFirst();
+        NodeSummary node =
+                call.arguments().size() > 1
+                        ? NodeNames.require(manager, call.argument(1))
+                        : BackupRepository.defaultNode(manager, claim);
+        return Execution.of(
+                        call,
+                        PlannedChange.create(
+                                "job",
+                                "belt-restic",
+                                "lists the snapshots of "
+                                        + job.volume()
+                                        + " on "
+                                        + node.hostname()))
+                .run(() -> {
+                    try (var _ = call.interrupts().during(call.again())) {
+                        SnapshotChoice snapshots =
+                                SnapshotChoice.of(
+                                        new BackupRepository(call.invocation(), apis, job, node)
+                                                .list(),
+                                        job.volume(),
+                                        claim);
+                        call.out().list(view(snapshots), snapshots.all());
+                    }
+                });
+    }
+
+    private static View<VolumeSnapshot> view(SnapshotChoice snapshots) {
+        String latest = snapshots.findLatest().map(VolumeSnapshot::id).orElse("");
+        return View.<VolumeSnapshot>of("snapshot", VolumeSnapshot::shortId)
+                .unsorted()
+                .column("ID", VolumeSnapshot::shortId)
+                .column("TIME", each -> each.time().truncatedTo(ChronoUnit.SECONDS).toString())
+                .column(
+                        "SIZE",
+                        each -> each.bytes() < 0 ? "" : new ByteSize(each.bytes()).toString())
+                .column("SOURCE", snapshots::source)
+                .column(
+                        "STATE",
+                        each ->
+                                each.id().equals(latest)
+                                        ? "latest"
+                                        : each.complete() ? "complete" : "incomplete")
+                .data(each -> {
+                    var data = new LinkedHashMap<String, Object>();
+                    data.put("id", each.shortId());
+                    data.put("time", each.time().toString());
+                    data.put("bytes", each.bytes());
+                    data.put("source", snapshots.source(each));
+                    data.put("complete", each.complete());
+                    data.put("latest", each.id().equals(latest));
+                    return data;
+                });
+    }
+}

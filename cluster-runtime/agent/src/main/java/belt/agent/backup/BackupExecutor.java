@@ -1,0 +1,75 @@
+package belt.agent.backup;
+
+import belt.agent.exec.ExecExecutor;
+import belt.agent.task.Controller;
+import belt.agent.task.Executor;
+import belt.agent.task.TaskWork;
+import belt.agent.volume.EngineVolumes;
+import belt.model.TaskId;
+import belt.model.backup.BackupSettings;
+import belt.model.backup.RepositoryRequest;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/// Runs backup jobs inside beltd, whatever command their spec has, and passes all other processes on.
+public final class BackupExecutor implements Executor, AutoCloseable {
+    private final ExecExecutor processes;
+    private final BackupHost host;
+    private final Set<BackupController> running = ConcurrentHashMap.newKeySet();
+
+    /// @param directory holds a directory for each task
+    public BackupExecutor(
+            ExecExecutor processes,
+            Path directory,
+            Path engineSocket,
+            EngineVolumes volumes,
+            BackupSession session,
+            InstantSource clock) {
+        this.processes = processes;
+        this.host =
+                new BackupHost(
+                        directory,
+                        engineSocket,
+                        volumes,
+                        session,
+                        clock,
+                        new ConcurrentHashMap<>());
+    }
+
+    @Override
+    public Controller controller(TaskWork work) {
+        Optional<RepositoryRequest> request = RepositoryRequest.find(work.spec());
+        return request.map(RepositoryRequest::settings)
+                .or(() -> BackupSettings.find(work.spec()))
+                // The previous version of beltd may have started the task as a process.
+                .filter(_ -> !processes.hasStarted(work.id()))
+                .<Controller>map(settings ->
+                        new BackupController(
+                                new BackupTask(host, work, settings, request), running))
+                .orElseGet(() -> processes.controller(work));
+    }
+
+    @Override
+    public void sweep(Predicate<TaskId> held) throws InterruptedException {
+        processes.sweep(held);
+        for (String name :
+                Objects.requireNonNullElse(host.directory().toFile().list(), new String[0])) {
+            var task = new TaskId(name);
+            if (!held.test(task)) {
+                host.cleanUp(task);
+                host.remove(task);
+            }
+        }
+    }
+
+    /// Interrupts the running jobs. They start over when beltd returns.
+    @Override
+    public void close() {
+        running.forEach(BackupController::interrupt);
+    }
+}

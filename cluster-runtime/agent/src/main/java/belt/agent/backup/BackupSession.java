@@ -1,0 +1,98 @@
+package belt.agent.backup;
+
+import belt.api.Message;
+import belt.core.Deadline;
+import belt.model.TaskId;
+import belt.model.backup.BackupEvent;
+import belt.model.backup.BackupPlan;
+import belt.model.backup.BackupSettings;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Carries the calls of backup tasks over the agent's session, and repeats them until a leader answers. Thread-safe.
+public final class BackupSession {
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration LEADER_TIMEOUT = Duration.ofMinutes(5);
+
+    private final AtomicLong numbers = new AtomicLong();
+    private final Map<Long, CompletableFuture<Message.BackupReply>> open =
+            new ConcurrentHashMap<>();
+    private volatile Predicate<Message> send = _ -> false;
+    private volatile boolean olderLeader;
+
+    /// @param sender returns false if there is no session
+    public void connected(Message.Welcome welcome, Predicate<Message> sender) {
+        olderLeader = !welcome.acceptsVolumeReports();
+        send = sender;
+    }
+
+    public void received(Message.BackupReply reply) {
+        Optional.ofNullable(open.get(reply.number())).ifPresent(waiting -> waiting.complete(reply));
+    }
+
+    BackupLeader leaderOf(TaskId task, BackupSettings settings) {
+        return new BackupLeader() {
+            @Override
+            public BackupPlan plan() throws IOException, InterruptedException {
+                return call(task, null, List.of())
+                        .map(Message.BackupReply::plan)
+                        .orElse(BackupPlan.withoutLeader(settings));
+            }
+
+            @Override
+            public void report(BackupEvent event) throws IOException, InterruptedException {
+                var _ = call(task, event, List.of());
+            }
+
+            @Override
+            public Map<String, Boolean> running(List<String> lockOwners)
+                    throws IOException, InterruptedException {
+                return call(task, null, lockOwners)
+                        .map(Message.BackupReply::running)
+                        .orElse(Map.of());
+            }
+        };
+    }
+
+    /// @return empty if the leader is too old for the call
+    private Optional<Message.BackupReply> call(
+            TaskId task, @Nullable BackupEvent event, List<String> lockOwners)
+            throws BackupFailure, InterruptedException {
+        Deadline deadline = Deadline.in(LEADER_TIMEOUT);
+        String error = "the node is not connected";
+        do {
+            if (olderLeader) {
+                return Optional.empty();
+            }
+            long number = numbers.incrementAndGet();
+            var pending = new CompletableFuture<Message.BackupReply>();
+            open.put(number, pending);
+            try {
+                if (send.test(new Message.BackupCall(number, task, event, lockOwners))) {
+                    Message.BackupReply reply =
+                            pending.get(REPLY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+                    if (reply.plan() != null) {
+                        return Optional.of(reply);
+                    }
+                    error = reply.error();
+                }
+            } catch (ExecutionException | TimeoutException _) {
+                error = "it does not answer";
+            } finally {
+                open.remove(number);
+            }
+        } while (deadline.pause(Duration.ofSeconds(1)));
+        throw new BackupFailure("the leader did not confirm the backup: " + error);
+    }
+}

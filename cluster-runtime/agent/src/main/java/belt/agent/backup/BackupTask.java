@@ -1,0 +1,155 @@
+package belt.agent.backup;
+
+import belt.agent.task.TaskWork;
+import belt.model.StagedCopy;
+import belt.model.backup.BackupEvent;
+import belt.model.backup.BackupPlan;
+import belt.model.backup.BackupSettings;
+import belt.model.backup.RepositoryRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/// The work of one task of a backup job.
+///
+/// @param request empty for a regular backup
+record BackupTask(
+        BackupHost host,
+        TaskWork work,
+        BackupSettings settings,
+        Optional<RepositoryRequest> request) {
+    /// Limits the damage if the backup itself is what ends beltd.
+    private static final int MAX_STARTS = 3;
+
+    void run() throws IOException, InterruptedException {
+        Programs programs = host.programs(work.id(), settings.timeout());
+        Files.createDirectories(
+                programs.scratch(),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        if (Files.size(
+                        Files.writeString(
+                                host.directory(work.id()).resolve("starts"),
+                                ".",
+                                StandardOpenOption.CREATE,
+                                StandardOpenOption.APPEND))
+                > MAX_STARTS) {
+            throw new BackupFailure("beltd ended " + MAX_STARTS + " times during this run");
+        }
+        BackupPlan plan = leader().plan();
+        log("using repository " + settings.repository());
+        programs.run("sh", "-c", Programs.source("install-restic.sh")).require("installing restic");
+        var restic =
+                new Restic(
+                        programs.with(environment(programs.scratch())),
+                        settings,
+                        plan.scope().lockOwner(work.node().id(), work.id()),
+                        leader(),
+                        this::log);
+        if (request.isEmpty()) {
+            new RepositoryOpener(restic).open(plan, false);
+            backUp(restic, plan.exclusion(), host.workloads(work.id(), programs));
+            return;
+        }
+        switch (request.get().operation()) {
+            case LIST -> {
+                new RepositoryOpener(restic)
+                        .readConfig()
+                        .require("opening repository " + settings.repository());
+                SnapshotCatalog.read(restic)
+                        .listing(plan.scope(), settings.volume())
+                        .toLines()
+                        .forEach(this::log);
+            }
+            case FETCH -> fetch(restic, request.get().fetches());
+            case NEW_REPOSITORY -> new RepositoryOpener(restic).open(plan, true);
+        }
+    }
+
+    void reportFailure(String error) throws InterruptedException {
+        log(error);
+        try {
+            if (request.isEmpty()) {
+                leader().report(new BackupEvent.Failed(host.clock().instant(), error));
+            }
+        } catch (IOException e) {
+            log(BackupFailure.describe(e));
+        }
+    }
+
+    private BackupLeader leader() {
+        return host.session().leaderOf(work.id(), settings);
+    }
+
+    private void log(String line) {
+        host.log(work.id()).append(line);
+    }
+
+    private Map<String, String> environment(Path scratch) throws IOException, InterruptedException {
+        Path secrets = work.files().place(work).resolve("run/secrets");
+        Path credentials = secrets.resolve(BackupSettings.CREDENTIALS);
+        var environment =
+                new HashMap<>(
+                        Map.of(
+                                "RESTIC_REPOSITORY",
+                                settings.repository(),
+                                "RESTIC_PASSWORD_FILE",
+                                secrets.resolve(BackupSettings.PASSWORD).toString(),
+                                "TMPDIR",
+                                scratch.toString()));
+        Stream.concat(
+                        work.spec().task().container().env().stream(),
+                        Files.exists(credentials)
+                                ? Files.readAllLines(credentials).stream()
+                                : Stream.empty())
+                .filter(line -> line.matches("[A-Za-z_]\\w*=[^\\x00]*"))
+                .map(line -> line.split("=", 2))
+                .forEach(pair -> environment.put(pair[0], pair[1]));
+        environment.put("TZ", "UTC");
+        return environment;
+    }
+
+    private void backUp(Restic restic, String exclusion, Workloads workloads)
+            throws IOException, InterruptedException {
+        Semaphore turn = host.exclusions().computeIfAbsent(exclusion, _ -> new Semaphore(1, true));
+        if (turn.availablePermits() == 0) {
+            log("waiting for another backup of the same containers");
+        }
+        if (!turn.tryAcquire(
+                restic.programs().deadline().left().toMillis(), TimeUnit.MILLISECONDS)) {
+            throw new BackupFailure("timed out waiting for another backup of the same containers");
+        }
+        try {
+            new BackupRun(restic, leader().plan(), workloads).run();
+        } finally {
+            turn.release();
+        }
+    }
+
+    private void fetch(Restic restic, List<RepositoryRequest.Fetch> fetches)
+            throws IOException, InterruptedException {
+        for (RepositoryRequest.Fetch fetch : fetches) {
+            String volume = fetch.snapshot().volume();
+            log("fetching snapshot " + fetch.snapshot().shortId() + " of " + volume);
+            StagedCopy copy = host.volumes().stage(volume, fetch.identity(), fetch.labels());
+            try {
+                new SnapshotDownload(restic)
+                        .into(fetch.snapshot(), Path.of(copy.directory()), copy.freeBytes());
+            } catch (IOException | InterruptedException e) {
+                host.volumes().discard(volume, fetch.identity());
+                throw e;
+            }
+        }
+        for (RepositoryRequest.Fetch fetch : fetches) {
+            host.volumes().seal(fetch.snapshot().volume(), fetch.identity());
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package belt.agent.backup;
+
+import belt.core.Deadline;
+import belt.linux.ProcessId;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// Runs the programs of one job. None of them outlives beltd or the job's deadline.
+///
+/// @param scratch a private directory that is deleted when the job ends
+/// @param environment the whole environment of the programs
+record Programs(
+        Path scratch, Map<String, String> environment, Deadline deadline, InstantSource clock) {
+    private static final int SIGINT = 2;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration GRACE = Duration.ofSeconds(5);
+    private static final int MAX_OUTPUT_BYTES = 16 << 20;
+    private static final int MAX_ERROR_BYTES = 1 << 20;
+    private static final int MAX_REASON = 600;
+
+    /// Well below the 30 minutes after which others may remove a lock. Old versions of restic would continue without it.
+    private static final Duration MAX_SUSPENSION = Duration.ofMinutes(10);
+
+    /// @param exit {@link #TIMED_OUT} if the program was killed at its time limit
+    record Result(int exit, String out, String err) {
+        static final int TIMED_OUT = -1;
+
+        boolean succeeded() {
+            return exit == 0;
+        }
+
+        String reason() {
+            String text = (err.isBlank() ? out : err).strip().replaceAll("\\s*\n\\s*", "; ");
+            return (exit == TIMED_OUT ? "timed out" : "exit code " + exit)
+                    + (text.isEmpty()
+                            ? ""
+                            : ": " + text.substring(Math.max(0, text.length() - MAX_REASON)));
+        }
+
+        /// @return the output
+        String require(String action) throws BackupFailure {
+            if (!succeeded()) {
+                throw new BackupFailure(action + " failed: " + reason());
+            }
+            return out;
+        }
+    }
+
+    Programs with(Map<String, String> variables) {
+        var all = new HashMap<>(environment);
+        all.putAll(variables);
+        return new Programs(scratch, all, deadline, clock);
+    }
+
+    /// Shortens the deadline.
+    Programs within(Duration limit) {
+        return limit.compareTo(deadline.left()) < 0
+                ? new Programs(scratch, environment, Deadline.in(limit), clock)
+                : this;
+    }
+
+    Result run(String... command) throws IOException, InterruptedException {
+        return run(scratch, List.of(command));
+    }
+
+    Result run(Path directory, List<String> command) throws IOException, InterruptedException {
+        Process process = script("supervise.sh", command).directory(directory.toFile()).start();
+        Optional<ProcessId> id = ProcessId.find(process.pid());
+        Future<String> out = collect(process.getInputStream(), MAX_OUTPUT_BYTES);
+        Future<String> err = collect(process.getErrorStream(), MAX_ERROR_BYTES);
+        int exit;
+        try (var _ = process.getOutputStream()) {
+            try {
+                exit = await(process);
+            } finally {
+                // On SIGINT restic removes its lock.
+                id.ifPresent(running -> running.signal(SIGINT));
+                process.waitFor(GRACE);
+            }
+        }
+        try {
+            return new Result(exit, out.get(1, TimeUnit.MINUTES), err.get(1, TimeUnit.MINUTES));
+        } catch (ExecutionException | TimeoutException _) {
+            return new Result(
+                    Result.TIMED_OUT,
+                    "",
+                    "the program cannot be killed; a file system may be unresponsive");
+        }
+    }
+
+    private int await(Process process) throws BackupFailure, InterruptedException {
+        Instant last = clock.instant();
+        while (!process.waitFor(POLL_INTERVAL)) {
+            Instant now = clock.instant();
+            if (now.isAfter(last.plus(MAX_SUSPENSION))) {
+                process.destroyForcibly();
+                throw new BackupFailure(
+                        "the node was suspended or its clock jumped, so its repository lock may have expired");
+            }
+            if (deadline.passed()) {
+                return Result.TIMED_OUT;
+            }
+            last = now;
+        }
+        return process.exitValue();
+    }
+
+    /// Uses a platform thread, because a read from a pipe blocks its carrier.
+    private static Future<String> collect(InputStream stream, int maxBytes) {
+        var text =
+                new FutureTask<>(() -> {
+                    try (stream) {
+                        String head =
+                                new String(stream.readNBytes(maxBytes), StandardCharsets.UTF_8);
+                        return stream.transferTo(OutputStream.nullOutputStream()) == 0
+                                ? head
+                                : head + "\n(output truncated)";
+                    }
+                });
+        Thread.ofPlatform().name("backup-output").daemon().start(text);
+        return text;
+    }
+
+    /// Prepares a script of this package to run in a new session.
+    ProcessBuilder script(String name, List<String> arguments) throws IOException {
+        var builder = new ProcessBuilder("setsid", "sh", "-c", source(name), name);
+        builder.command().addAll(arguments);
+        builder.environment().clear();
+        builder.environment().putAll(environment);
+        return builder;
+    }
+
+    static String source(String script) throws IOException {
+        try (InputStream in = Objects.requireNonNull(Programs.class.getResourceAsStream(script))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

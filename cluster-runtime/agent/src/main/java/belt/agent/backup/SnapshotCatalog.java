@@ -1,0 +1,202 @@
+package belt.agent.backup;
+
+import belt.model.backup.BackupPlan;
+import belt.model.backup.BackupScope;
+import belt.model.backup.SnapshotListing;
+import belt.model.backup.VolumeSnapshot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The snapshots that belt has written to a repository, and the format of their tags.
+///
+/// restic saves a snapshot even if files were unreadable, and tags can only be changed under an exclusive lock. A capture is therefore complete
+/// only if a tiny commit snapshot names it. Snapshots of older versions have just the volume as their tag, and count as complete.
+///
+/// @param snapshots oldest first
+/// @param commits the id of each capture's commit snapshot
+record SnapshotCatalog(List<VolumeSnapshot> snapshots, Map<String, String> commits) {
+    private static final String HOST = "belt";
+    private static final String COMMIT_HOST = "belt-commit";
+    private static final int ATTEMPTS = 5;
+
+    static SnapshotCatalog read(Restic restic) throws IOException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            Programs.Result result =
+                    restic.run(
+                            "snapshots",
+                            "--json",
+                            "--no-lock",
+                            "--host",
+                            HOST,
+                            "--host",
+                            COMMIT_HOST);
+            // restic skips a snapshot that it cannot load, such as one that is being removed.
+            boolean skipped =
+                    result.err().contains("Ignoring") || result.err().contains("load snapshot");
+            if (!skipped || attempt == ATTEMPTS) {
+                String json = result.require("listing the snapshots");
+                if (skipped) {
+                    restic.log().accept("some snapshots are unreadable: " + result.reason());
+                }
+                return parse(JsonValue.parse(json).elements());
+            }
+        }
+    }
+
+    private static SnapshotCatalog parse(List<JsonValue> entries) {
+        Map<String, Long> present =
+                entries.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        entry -> tag(entry, "capture"), Collectors.counting()));
+        var commits = new HashMap<String, String>();
+        var complete = new HashSet<String>();
+        for (JsonValue entry : entries) {
+            String capture = tag(entry, "commit");
+            if (!capture.isEmpty()) {
+                commits.put(capture, entry.at("id").text());
+                if (present.getOrDefault(capture, 0L) == number(entry, "volumes")) {
+                    complete.add(capture);
+                }
+            }
+        }
+        return new SnapshotCatalog(
+                entries.stream()
+                        .filter(entry -> entry.at("hostname").text().equals(HOST))
+                        .flatMap(entry -> snapshots(entry, complete))
+                        .sorted(Comparator.comparing(VolumeSnapshot::time))
+                        .toList(),
+                commits);
+    }
+
+    private static Stream<VolumeSnapshot> snapshots(JsonValue entry, Set<String> complete) {
+        String id = entry.at("id").text();
+        Instant time = entry.at("time").time();
+        String capture = tag(entry, "capture");
+        if (capture.isEmpty()) {
+            return entry.at("tags").elements().stream()
+                    .map(JsonValue::text)
+                    .map(volume ->
+                            new VolumeSnapshot(
+                                    id,
+                                    time,
+                                    volume,
+                                    BackupScope.UNKNOWN,
+                                    "",
+                                    id + volume,
+                                    volume,
+                                    VolumeSnapshot.Pass.SINGLE,
+                                    -1,
+                                    -1,
+                                    true));
+        }
+        return Stream.of(VolumeSnapshot.Pass.values())
+                .filter(pass -> pass.name().equalsIgnoreCase(tag(entry, "pass")))
+                .map(pass ->
+                        new VolumeSnapshot(
+                                id,
+                                time,
+                                tag(entry, "volume"),
+                                new BackupScope(tag(entry, "cluster"), tag(entry, "incarnation")),
+                                tag(entry, "data"),
+                                capture,
+                                tag(entry, "job"),
+                                pass,
+                                number(entry, "bytes"),
+                                number(entry, "disk"),
+                                complete.contains(capture)));
+    }
+
+    private static String tag(JsonValue entry, String name) {
+        String prefix = "belt." + name + "=";
+        return entry.at("tags").elements().stream()
+                .map(JsonValue::text)
+                .filter(tag -> tag.startsWith(prefix))
+                .map(tag -> tag.substring(prefix.length()))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static long number(JsonValue entry, String name) {
+        String text = tag(entry, name);
+        return text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
+    }
+
+    /// The options of `restic backup` that describe a snapshot.
+    static List<String> options(
+            BackupPlan plan,
+            BackupPlan.Member member,
+            String capture,
+            VolumeSnapshot.Pass pass,
+            long bytes,
+            long diskBytes) {
+        // Until the volume has an identity, its snapshots continue those of older versions.
+        BackupScope scope = member.identity() == null ? BackupScope.UNKNOWN : plan.scope();
+        String tags =
+                String.join(
+                        ",",
+                        "belt.volume=" + member.volume(),
+                        "belt.cluster=" + scope.cluster(),
+                        "belt.incarnation=" + scope.incarnation(),
+                        "belt.data=" + member.dataSet(),
+                        "belt.capture=" + capture,
+                        "belt.job=" + plan.settings().volume(),
+                        "belt.pass=" + pass.name().toLowerCase(Locale.ROOT),
+                        "belt.bytes=" + bytes,
+                        "belt.disk=" + diskBytes);
+        return List.of(
+                "--host",
+                HOST,
+                "--tag",
+                pass == VolumeSnapshot.Pass.LIVE ? tags : member.volume() + "," + tags);
+    }
+
+    /// Marks a capture as complete.
+    ///
+    /// @param started a time before the capture, so that restic's own `latest` is never a commit snapshot
+    static void commit(Restic restic, String capture, int volumes, Instant started)
+            throws IOException, InterruptedException {
+        Path scratch = restic.programs().scratch();
+        Files.writeString(scratch.resolve(COMMIT_HOST), capture + "\n");
+        restic.runWhenUnlocked(
+                        scratch,
+                        List.of(
+                                "backup",
+                                "-q",
+                                "--force",
+                                "--host",
+                                COMMIT_HOST,
+                                "--tag",
+                                "belt.commit=" + capture + ",belt.volumes=" + volumes,
+                                "--time",
+                                DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss")
+                                        .withZone(ZoneOffset.UTC)
+                                        .format(started),
+                                COMMIT_HOST))
+                .require("committing the snapshot");
+    }
+
+    SnapshotListing listing(BackupScope scope, String volume) {
+        Set<String> captures =
+                snapshots.stream()
+                        .filter(each -> each.volume().equals(volume))
+                        .map(VolumeSnapshot::capture)
+                        .collect(Collectors.toSet());
+        return new SnapshotListing(
+                scope,
+                snapshots.stream().filter(each -> captures.contains(each.capture())).toList());
+    }
+}

@@ -1,0 +1,86 @@
+package belt.agent.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import belt.core.Deadline;
+import belt.model.VolumeIdentity;
+import belt.model.backup.SnapshotListing;
+import belt.model.backup.VolumeSnapshot;
+import java.io.RandomAccessFile;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupRunIT {
+    @TempDir Path directory;
+
+    @Test
+    void capturesAllVolumesAtThePauseIncludingMappedWrites() throws Exception {
+        var job = new DirectoryJob(directory, directory + "/repository", Map.of());
+        job.volumes.put("wal", VolumeIdentity.create());
+        job.write("wal", "early");
+        VolumeSnapshot snapshot;
+        try (var file = new RandomAccessFile(job.data("data") + "/rows", "rw")) {
+            MappedByteBuffer rows =
+                    file.getChannel()
+                            .map(FileChannel.MapMode.READ_WRITE, 0, Capture.LIVE_PASS_BYTES);
+            // Keeps the page dirty, so that the last write does not change the file's times.
+            Thread writer =
+                    Thread.ofPlatform()
+                            .daemon()
+                            .start(() -> {
+                                while (!Thread.interrupted()) {
+                                    rows.put(0, (byte) 1);
+                                    LockSupport.parkNanos(1_000_000);
+                                }
+                            });
+            job.beforePause =
+                    () -> {
+                        writer.interrupt();
+                        writer.join();
+                        rows.put(0, (byte) 2);
+                        job.write("wal", "late");
+                    };
+            snapshot = job.backUp();
+        }
+
+        SnapshotListing listing = job.list();
+        assertThat(listing.snapshots()).hasSize(2).isEqualTo(listing.capturedWith(snapshot));
+        assertThat(Files.readAllBytes(job.restore(snapshot).resolve("rows"))[0])
+                .isEqualTo((byte) 2);
+        assertThat(job.restore(listing.of("wal").getFirst()).resolve("rows")).hasContent("late");
+        assertThatThrownBy(() ->
+                        new SnapshotDownload(job.restic)
+                                .into(snapshot, directory.resolve("full"), 1 << 20))
+                .hasMessageContaining("not enough disk space");
+    }
+
+    @Test
+    void aTrialClusterWritesNothing() throws Exception {
+        var job = new DirectoryJob(directory, directory + "/repository", Map.of());
+        job.trial = true;
+        assertThatThrownBy(job::backUp).hasMessageContaining("trial restore");
+        assertThat(directory.resolve("repository")).doesNotExist();
+    }
+
+    @Test
+    void aProgramDoesNotContinueAfterTheNodeWasSuspended() {
+        var hours = new AtomicLong();
+        var programs =
+                new Programs(
+                        directory,
+                        Map.of("PATH", "/usr/bin:/bin"),
+                        Deadline.in(Duration.ofMinutes(1)),
+                        () -> Instant.EPOCH.plus(Duration.ofHours(hours.incrementAndGet())));
+        assertThatThrownBy(() -> programs.run("sleep", "600")).hasMessageContaining("suspended");
+    }
+}

@@ -1,0 +1,158 @@
+package belt.agent.backup;
+
+import belt.agent.testing.Needs;
+import belt.core.Deadline;
+import belt.core.RandomId;
+import belt.model.VolumeIdentity;
+import belt.model.backup.BackupEvent;
+import belt.model.backup.BackupPlan;
+import belt.model.backup.BackupScope;
+import belt.model.backup.BackupSettings;
+import belt.model.backup.BackupStatus;
+import belt.model.backup.SnapshotListing;
+import belt.model.backup.VolumeSnapshot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/// A backup job with the real restic, whose volumes are plain directories. It also plays the leader.
+final class DirectoryJob implements BackupLeader, Workloads {
+    interface Step {
+        void run() throws IOException, InterruptedException;
+    }
+
+    final BackupScope scope = new BackupScope(RandomId.next(), "");
+    final Map<String, VolumeIdentity> volumes =
+            new LinkedHashMap<>(Map.of("data", VolumeIdentity.create()));
+    final Map<String, Boolean> lockOwners = new HashMap<>();
+    final List<String> log = new CopyOnWriteArrayList<>();
+    final Restic restic;
+    BackupStatus status;
+    boolean trial;
+    Step beforePause = () -> {};
+
+    private final Path directory;
+    private final String repository;
+
+    DirectoryJob(Path parent, String repository, Map<String, String> environment)
+            throws IOException {
+        Needs.root();
+        Needs.program("restic", "restic");
+        this.directory = Files.createTempDirectory(parent, "job");
+        this.repository = repository;
+        this.status = BackupStatus.initial(repository);
+        var programs =
+                new Programs(
+                        Files.createDirectory(directory.resolve("scratch")),
+                        Map.of(
+                                "PATH",
+                                "/usr/bin:/bin",
+                                "TZ",
+                                "UTC",
+                                "RESTIC_REPOSITORY",
+                                repository,
+                                "RESTIC_PASSWORD",
+                                "example"),
+                        Deadline.in(Duration.ofMinutes(10)),
+                        Clock.systemUTC());
+        this.restic =
+                new Restic(
+                        programs.with(environment),
+                        settings("data"),
+                        "belt-" + RandomId.next(),
+                        this,
+                        log::add);
+    }
+
+    private BackupSettings settings(String volume) {
+        return new BackupSettings(
+                volume,
+                repository,
+                1,
+                "db",
+                "",
+                BackupSettings.DEFAULT_BEFORE_TIMEOUT,
+                BackupSettings.DEFAULT_MAX_PAUSE,
+                BackupSettings.DEFAULT_TIMEOUT);
+    }
+
+    Path data(String volume) throws IOException {
+        return Files.createDirectories(directory.resolve(volume).resolve("_data"));
+    }
+
+    void write(String volume, String rows) throws IOException {
+        Files.writeString(data(volume).resolve("rows"), rows);
+    }
+
+    void open() throws IOException, InterruptedException {
+        new RepositoryOpener(restic).open(plan(), false);
+    }
+
+    VolumeSnapshot backUp() throws IOException, InterruptedException {
+        open();
+        new BackupRun(restic, plan(), this).run();
+        return Objects.requireNonNull(status.lastGood());
+    }
+
+    SnapshotListing list() throws IOException, InterruptedException {
+        return SnapshotCatalog.read(restic).listing(scope, "data");
+    }
+
+    Path restore(VolumeSnapshot snapshot) throws IOException, InterruptedException {
+        Path staged =
+                Files.createDirectory(
+                        Files.createTempDirectory(directory, "staged").resolve("data"));
+        new SnapshotDownload(restic).into(snapshot, staged, Long.MAX_VALUE);
+        return staged;
+    }
+
+    @Override
+    public BackupPlan plan() {
+        return new BackupPlan(
+                scope,
+                trial,
+                volumes.entrySet().stream()
+                        .map(each ->
+                                new BackupPlan.Member(settings(each.getKey()), each.getValue()))
+                        .toList(),
+                "data",
+                status,
+                !status.repositoryId().isEmpty(),
+                true);
+    }
+
+    @Override
+    public void report(BackupEvent event) {
+        status = status.after("data", event);
+    }
+
+    @Override
+    public Map<String, Boolean> running(List<String> owners) {
+        return lockOwners;
+    }
+
+    @Override
+    public Path requireData(BackupPlan.Member member) throws IOException {
+        return data(member.volume());
+    }
+
+    @Override
+    public void runHook(BackupSettings settings) {
+        throw new AssertionError("the job has no hook");
+    }
+
+    @Override
+    public Pause pause(List<String> names, Duration limit)
+            throws IOException, InterruptedException {
+        beforePause.run();
+        return () -> {};
+    }
+}

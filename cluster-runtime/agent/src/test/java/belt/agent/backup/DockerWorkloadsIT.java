@@ -1,0 +1,112 @@
+package belt.agent.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import belt.agent.testing.PrivateEngine;
+import belt.agent.volume.EngineVolumes;
+import belt.core.Deadline;
+import belt.core.RandomId;
+import belt.engine.ContainerState;
+import belt.model.TaskId;
+import belt.model.backup.BackupSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("full")
+class DockerWorkloadsIT {
+    private static final Duration LONG = Duration.ofMinutes(2);
+
+    @TempDir Path directory;
+    private PrivateEngine engine;
+    private DockerWorkloads workloads;
+
+    @BeforeEach
+    void startContainer() throws Exception {
+        engine = PrivateEngine.start(Files.createTempDirectory("belt-engine"));
+        engine.docker(
+                "run",
+                "-d",
+                "--name=db",
+                "--network=none",
+                "-v",
+                "data:/data",
+                "-l",
+                "com.docker.swarm.service.name=db",
+                "--health-cmd=test ! -e /data/sick",
+                "--health-interval=500ms",
+                "busybox:local",
+                "sleep",
+                "900");
+        workloads =
+                new DockerWorkloads(
+                        new Programs(
+                                directory,
+                                Map.of(
+                                        "PATH",
+                                        "/usr/bin:/bin",
+                                        "DOCKER_HOST",
+                                        "unix://" + engine.socket()),
+                                Deadline.in(LONG),
+                                Clock.systemUTC()),
+                        new EngineVolumes(engine.engine, Clock.systemUTC()),
+                        new TaskId(RandomId.next()),
+                        directory,
+                        _ -> {});
+    }
+
+    @AfterEach
+    void stopEngine() throws Exception {
+        if (engine != null) {
+            engine.stop();
+        }
+    }
+
+    private ContainerState state() throws InterruptedException {
+        return engine.engine.find("db").orElseThrow();
+    }
+
+    private static void await(Deadline.Condition condition) throws InterruptedException {
+        assertThat(Deadline.in(LONG).await(Duration.ofMillis(100), condition)).isTrue();
+    }
+
+    @Test
+    void aPauseEndsByItselfAndIsNoFailedHealthCheck() throws Exception {
+        try (var _ = workloads.pause(List.of("data"), LONG)) {
+            assertThat(state().phase()).isEqualTo("paused");
+            assertThat(state().unhealthy()).isFalse();
+        }
+        assertThat(state().phase()).isEqualTo("running");
+        try (var _ = workloads.pause(List.of("data"), Duration.ofSeconds(1))) {
+            await(() -> state().phase().equals("running"));
+        }
+        engine.docker("exec", "db", "sh", "-c", ": >/data/sick");
+        await(() -> state().unhealthy());
+    }
+
+    @Test
+    void aHookIsKilledWithItsChildrenAtItsTimeout() throws Exception {
+        var settings =
+                new BackupSettings(
+                        "data",
+                        "/backups",
+                        0,
+                        "db",
+                        "trap '' TERM; (sleep 777 &); env -i /bin/sleep 777; true",
+                        Duration.ofSeconds(3),
+                        LONG,
+                        LONG);
+        assertThatThrownBy(() -> workloads.runHook(settings)).hasMessageContaining("timed out");
+        await(() -> !engine.docker("top", "db").contains("sleep 777"));
+        assertThat(state().phase()).isEqualTo("running");
+    }
+}

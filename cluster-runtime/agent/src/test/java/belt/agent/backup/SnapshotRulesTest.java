@@ -1,0 +1,139 @@
+package belt.agent.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.model.backup.BackupScope;
+import belt.model.backup.SnapshotListing;
+import belt.model.backup.VolumeSnapshot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// Which snapshots expire, and which one is the latest.
+class SnapshotRulesTest {
+    private static final BackupScope PRODUCTION = new BackupScope("production", "");
+    private static final BackupScope RESTORED = new BackupScope("production", "second");
+    private static final BackupScope STAGING = new BackupScope("staging", "");
+
+    private final List<VolumeSnapshot> all = new ArrayList<>();
+
+    private VolumeSnapshot add(BackupScope scope, String dataSet, long bytes, boolean complete) {
+        String id = "s" + all.size();
+        all.add(
+                new VolumeSnapshot(
+                        id,
+                        Instant.ofEpochSecond(all.size()),
+                        "data",
+                        scope,
+                        dataSet,
+                        id,
+                        "data",
+                        VolumeSnapshot.Pass.SINGLE,
+                        bytes,
+                        bytes,
+                        complete));
+        return all.getLast();
+    }
+
+    private VolumeSnapshot add(BackupScope scope, String dataSet) {
+        return add(scope, dataSet, 100, true);
+    }
+
+    private List<VolumeSnapshot> withWal(VolumeSnapshot data, String dataSet) {
+        all.add(
+                new VolumeSnapshot(
+                        data.id() + "w",
+                        data.time(),
+                        "wal",
+                        data.scope(),
+                        dataSet,
+                        data.capture(),
+                        "data",
+                        data.pass(),
+                        1,
+                        1,
+                        true));
+        return List.of(data, all.getLast());
+    }
+
+    private Optional<VolumeSnapshot> latest(BackupScope scope, String dataSet) {
+        return new SnapshotListing(scope, all).findLatest("data", dataSet);
+    }
+
+    @Test
+    void retentionStaysWithinOneClusterAndIdentity() {
+        add(BackupScope.UNKNOWN, "");
+        add(STAGING, "a");
+        add(RESTORED, "a");
+        add(PRODUCTION, "b");
+        VolumeSnapshot own = add(PRODUCTION, "a");
+        List<VolumeSnapshot> saved = List.of(add(PRODUCTION, "a"));
+        assertThat(Retention.expired(all, saved, 1)).containsExactly(own);
+        assertThat(Retention.expired(all, saved, 0)).isEmpty();
+    }
+
+    @Test
+    void capturesExpireWholeAndOnlyIfAllTheirDataSetsContinue() {
+        withWal(add(PRODUCTION, "a"), "lost");
+        List<VolumeSnapshot> previous = withWal(add(PRODUCTION, "a"), "w");
+        assertThat(Retention.expired(all, withWal(add(PRODUCTION, "a"), "w"), 1))
+                .hasSameElementsAs(previous);
+    }
+
+    @Test
+    void incompleteSnapshotsDoNotCount() {
+        VolumeSnapshot good = add(PRODUCTION, "a");
+        add(PRODUCTION, "a", 100, false);
+        assertThat(latest(PRODUCTION, "a")).contains(good);
+        assertThat(Retention.expired(all, List.of(add(PRODUCTION, "a")), 2)).isEmpty();
+    }
+
+    @Test
+    void anEmptiedVolumeKeepsItsLastSnapshotWithData() {
+        VolumeSnapshot older = add(PRODUCTION, "a");
+        add(PRODUCTION, "a");
+        VolumeSnapshot empty = add(PRODUCTION, "a", 0, true);
+        assertThat(Retention.expired(all, List.of(add(PRODUCTION, "a", 0, true)), 1))
+                .containsExactly(empty, older);
+        assertThat(latest(PRODUCTION, "a")).isEmpty();
+    }
+
+    @Test
+    void latestPrefersTheClosestOriginAndNeverGuesses() {
+        var fresh = new BackupScope("fresh", "");
+        VolumeSnapshot own = add(PRODUCTION, "a");
+        assertThat(latest(fresh, "")).contains(own);
+        assertThat(latest(fresh, "running")).isEmpty();
+        add(STAGING, "s");
+        assertThat(latest(fresh, "")).isEmpty();
+        assertThat(latest(PRODUCTION, "after-no-copy")).contains(own);
+        assertThat(latest(RESTORED, "a")).contains(own);
+        add(RESTORED, "a");
+        assertThat(latest(PRODUCTION, "a")).contains(own);
+    }
+
+    @Test
+    void aLongListingSurvivesTheLogAndATruncatedOneIsRejected() {
+        IntStream.range(0, 500).forEach(_ -> add(PRODUCTION, "a"));
+        var listing = new SnapshotListing(PRODUCTION, all);
+        assertThat(SnapshotListing.findIn(listing.toLines())).contains(listing);
+        assertThat(SnapshotListing.findIn(listing.toLines().subList(0, 2))).isEmpty();
+    }
+
+    @Test
+    void aDeletedFileIsToleratedAndAnUnreadableOneIsNot() {
+        String deleted =
+                "error: lstat _data/a: no such file or directory\nWarning: at least one source file could not be read\n";
+        assertThat(Capture.missedOnlyDeletedFiles(new Programs.Result(3, "", deleted))).isTrue();
+        assertThat(
+                        Capture.missedOnlyDeletedFiles(
+                                new Programs.Result(
+                                        3,
+                                        "",
+                                        "error: read _data/b: input/output error\n" + deleted)))
+                .isFalse();
+    }
+}

@@ -1,0 +1,40 @@
+package belt.client;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/// The stored results of a volume's backups. Texts are empty where there is nothing to report.
+///
+/// @param snapshot the id of the last good snapshot
+/// @param dataSet the id of the volume identity that the snapshot has
+/// @param error of the last run, unless a backup has succeeded since
+/// @param pruneError why expired snapshots remain
+public record BackupSummary(
+        String volume,
+        String repository,
+        String snapshot,
+        String dataSet,
+        Optional<Instant> time,
+        String error,
+        Optional<Instant> checkedAt,
+        boolean damaged,
+        String pruneError) {
+    public static final BackupSummary NONE = of(JsonObject.empty());
+
+    static BackupSummary of(JsonObject status) {
+        return new BackupSummary(
+                status.text("Volume"),
+                status.text("Repository"),
+                status.text("Snapshot"),
+                status.text("DataSet"),
+                findTime(status, "SnapshotAt"),
+                status.text("Error"),
+                findTime(status, "CheckedAt"),
+                status.flag("Damaged"),
+                status.text("PruneError"));
+    }
+
+    private static Optional<Instant> findTime(JsonObject status, String name) {
+        return status.has(name) ? Optional.of(Instant.parse(status.text(name))) : Optional.empty();
+    }
+}

@@ -1,0 +1,235 @@
+package belt.control.ops;
+
+import belt.api.Message;
+import belt.core.BeltException;
+import belt.model.ClusterRestore;
+import belt.model.Mount;
+import belt.model.NodeId;
+import belt.model.NodeState;
+import belt.model.Task;
+import belt.model.TaskId;
+import belt.model.TaskState;
+import belt.model.VolumeClaim;
+import belt.model.backup.BackupEvent;
+import belt.model.backup.BackupPlan;
+import belt.model.backup.BackupScope;
+import belt.model.backup.BackupSettings;
+import belt.model.backup.BackupStatus;
+import belt.model.backup.RepositoryRequest;
+import belt.store.Action;
+import belt.store.Proposer;
+import belt.store.Store;
+import belt.store.TxResult;
+import belt.store.View;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+
+/// Answers the nodes that run backup jobs, and stores their results. Runs on the leader; one lock orders all calls.
+public final class BackupOps {
+    private final Store store;
+    private final Commit commit;
+    private final ReentrantLock lock = new ReentrantLock();
+
+    /// The task that may create each repository.
+    private final Map<String, TaskId> creators = new HashMap<>();
+
+    public BackupOps(Store store, Proposer proposer) {
+        this.store = store;
+        this.commit = new Commit(proposer);
+    }
+
+    public Message.BackupReply answer(NodeId node, Message.BackupCall call) {
+        lock.lock();
+        try {
+            BackupPlan plan = store.read(view -> findPlan(view, node, call.task())).orElse(null);
+            BackupEvent event = call.event();
+            if (plan == null) {
+                return refusal(call, "the task is not a running backup job of this node");
+            }
+            if (event != null && !record(plan, event)) {
+                return refusal(call, "the backup status was changed concurrently");
+            }
+            if (event instanceof BackupEvent.Opened) {
+                creators.remove(plan.settings().repository(), call.task());
+            }
+            return new Message.BackupReply(
+                    call.number(),
+                    plan,
+                    store.read(view -> lockOwners(view, plan.scope(), call.lockOwners())),
+                    "");
+        } catch (BeltException e) {
+            return refusal(call, String.valueOf(e.getMessage()));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static Message.BackupReply refusal(Message.BackupCall call, String error) {
+        return new Message.BackupReply(call.number(), null, Map.of(), error);
+    }
+
+    private boolean record(BackupPlan plan, BackupEvent event) {
+        boolean ownOnly =
+                event instanceof BackupEvent.Failed || event instanceof BackupEvent.Pruned;
+        Action[] actions =
+                store.read(view ->
+                        (ownOnly ? plan.members().subList(0, 1) : plan.members())
+                                .stream()
+                                        .filter(member ->
+                                                view.supportsResources()
+                                                        && view.claim(member.volume()).isPresent())
+                                        .map(member ->
+                                                new Action.PutResource(
+                                                        BackupStatus.KIND.encode(
+                                                                member.volume(),
+                                                                status(view, member.settings())
+                                                                        .after(
+                                                                                member.volume(),
+                                                                                event)),
+                                                        view.resource(
+                                                                        BackupStatus.KIND,
+                                                                        member.volume())
+                                                                .map(stored ->
+                                                                        stored.meta().version())
+                                                                .orElse(0L)))
+                                        .toArray(Action[]::new));
+        return actions.length == 0 || commit.of(actions) instanceof TxResult.Committed;
+    }
+
+    private static BackupStatus status(View view, BackupSettings settings) {
+        return view.find(BackupStatus.KIND, settings.volume())
+                .filter(stored -> stored.repository().equals(settings.repository()))
+                .orElse(BackupStatus.initial(settings.repository()));
+    }
+
+    private Optional<BackupPlan> findPlan(View view, NodeId node, TaskId id) {
+        return view.task(id)
+                .filter(task -> node.equals(task.nodeId()) && isActive(task))
+                .flatMap(task ->
+                        view.spec(task.serviceId(), task.specVersion())
+                                .flatMap(spec ->
+                                        RepositoryRequest.find(spec)
+                                                .map(RepositoryRequest::settings)
+                                                .or(() -> BackupSettings.find(spec)))
+                                .map(settings -> plan(view, node, task, settings)));
+    }
+
+    private static boolean isActive(Task task) {
+        return !task.state().terminal() && !task.desired().after(TaskState.COMPLETE);
+    }
+
+    private BackupPlan plan(View view, NodeId node, Task task, BackupSettings own) {
+        SortedSet<String> related = related(view, node, own.volume());
+        var members = new LinkedHashMap<String, BackupPlan.Member>();
+        Stream.concat(
+                        Stream.of(own),
+                        view.services().stream()
+                                .flatMap(service -> BackupSettings.find(service.spec()).stream())
+                                .filter(other ->
+                                        related.contains(other.volume()) && own.combinesWith(other))
+                                .sorted(Comparator.comparing(BackupSettings::volume)))
+                .forEach(each ->
+                        members.putIfAbsent(
+                                each.volume(),
+                                new BackupPlan.Member(
+                                        each,
+                                        view.claim(each.volume())
+                                                .map(VolumeClaim::identity)
+                                                .orElse(null))));
+        Optional<ClusterRestore> restore = view.find(ClusterRestore.KIND, ClusterRestore.NAME);
+        var scope =
+                new BackupScope(
+                        Objects.requireNonNull(view.cluster()).id().toString(),
+                        restore.map(ClusterRestore::incarnation).orElse(""));
+        BackupStatus status = status(view, own);
+        creators.values()
+                .removeIf(creator -> view.task(creator).filter(BackupOps::isActive).isEmpty());
+        return new BackupPlan(
+                scope,
+                restore.filter(ClusterRestore::trial).isPresent(),
+                List.copyOf(members.values()),
+                related.first(),
+                status,
+                !status.repositoryId().isEmpty() || wasUsed(view, node, task, own.repository()),
+                creators.computeIfAbsent(own.repository(), _ -> task.id()).equals(task.id()));
+    }
+
+    /// Whether another volume, or a run of this job on an older node, has used the repository. A directory may differ between nodes.
+    private static boolean wasUsed(View view, NodeId node, Task task, String repository) {
+        return view.resources(BackupStatus.KIND).stream()
+                        .filter(stored ->
+                                !repository.startsWith("/")
+                                        || isClaimedBy(view, node, stored.name()))
+                        .map(BackupStatus.KIND::decode)
+                        .anyMatch(other ->
+                                other.repository().equals(repository)
+                                        && !other.repositoryId().isEmpty())
+                || view.tasksOf(task.serviceId()).stream()
+                        .filter(past -> past.state() == TaskState.COMPLETE)
+                        .flatMap(past ->
+                                view
+                                        .spec(past.serviceId(), past.specVersion())
+                                        .flatMap(BackupSettings::find)
+                                        .stream())
+                        .anyMatch(past -> past.repository().equals(repository));
+    }
+
+    private static boolean isClaimedBy(View view, NodeId node, String volume) {
+        return view.claim(volume).filter(claim -> claim.node().equals(node)).isPresent();
+    }
+
+    /// The node's claimed volumes that share a service with the volume, directly or through other volumes.
+    private static SortedSet<String> related(View view, NodeId node, String volume) {
+        List<List<String>> mounts =
+                view.services().stream()
+                        .map(service ->
+                                service.spec().task().container().mounts().stream()
+                                        .map(Mount::source)
+                                        .filter(source -> isClaimedBy(view, node, source))
+                                        .toList())
+                        .toList();
+        var related = new TreeSet<>(Set.of(volume));
+        int known;
+        do {
+            known = related.size();
+            for (List<String> ofService : mounts) {
+                if (!Collections.disjoint(ofService, related)) {
+                    related.addAll(ofService);
+                }
+            }
+        } while (related.size() > known);
+        return related;
+    }
+
+    /// Nothing is known about other clusters, or about a node that is not connected: it may still reach the repository.
+    private static Map<String, Boolean> lockOwners(
+            View view, BackupScope scope, List<String> owners) {
+        var running = new HashMap<String, Boolean>();
+        for (String owner : owners) {
+            int dash = owner.lastIndexOf('-');
+            if (owner.startsWith(scope.lockPrefix())
+                    && dash > scope.lockPrefix().length()
+                    && view.node(new NodeId(owner.substring(scope.lockPrefix().length(), dash)))
+                            .filter(node -> node.status().state() == NodeState.READY)
+                            .isPresent()) {
+                running.put(
+                        owner,
+                        view.task(new TaskId(owner.substring(dash + 1)))
+                                .filter(task -> !task.state().terminal())
+                                .isPresent());
+            }
+        }
+        return running;
+    }
+}

@@ -1,0 +1,144 @@
+package belt.control.ops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.api.Message;
+import belt.control.Specs;
+import belt.control.SteppedCluster;
+import belt.core.RandomId;
+import belt.model.NodeId;
+import belt.model.Placement;
+import belt.model.Resources;
+import belt.model.RestartPolicy;
+import belt.model.ServiceId;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
+import belt.model.Task;
+import belt.model.TaskRuntime;
+import belt.model.TaskSpec;
+import belt.model.TaskState;
+import belt.model.VolumeClaim;
+import belt.model.VolumeIdentity;
+import belt.model.backup.BackupEvent;
+import belt.model.backup.BackupPlan;
+import belt.model.backup.BackupScope;
+import belt.model.backup.BackupSettings;
+import belt.pki.ClusterCa;
+import belt.store.Action;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class BackupOpsTest {
+    private final SteppedCluster cluster = new SteppedCluster();
+    private final BackupOps backups = new BackupOps(cluster.store, cluster.log);
+    private final NodeId node = cluster.join(Specs.withVolumes(Specs.node("node1"))).id();
+
+    @BeforeEach
+    void claimVolumes() {
+        cluster.propose(new Action.PutCluster(Specs.cluster(ClusterCa.create(cluster.clock)), 0));
+        cluster.lead();
+        for (String volume : List.of("data", "wal", "logs", "other")) {
+            cluster.propose(
+                    new Action.PutClaim(
+                            VolumeClaim.of(volume, cluster.node(node))
+                                    .withIdentity(VolumeIdentity.create()),
+                            0));
+        }
+        cluster.create(Specs.mounting("db", Map.of(), List.of("data", "wal", "logs")));
+    }
+
+    private Task start(String volume, String repository) {
+        BackupSettings ofOlderVersion =
+                BackupSettings.find(
+                                Map.of(BackupSettings.LABEL, volume),
+                                List.of(
+                                        "sh",
+                                        "-c",
+                                        "",
+                                        "backup",
+                                        volume,
+                                        repository,
+                                        "3",
+                                        "db",
+                                        ""))
+                        .orElseThrow();
+        var task =
+                new TaskSpec(
+                        TaskRuntime.EXEC,
+                        Specs.container(""),
+                        Resources.NONE,
+                        Resources.NONE,
+                        RestartPolicy.DEFAULT,
+                        Placement.NONE,
+                        null,
+                        List.of(),
+                        0);
+        ServiceId job =
+                cluster.create(
+                        new ServiceSpec(
+                                volume + "-backup",
+                                ofOlderVersion.labels(),
+                                task,
+                                new ServiceMode.ReplicatedJob(1, 1),
+                                null,
+                                null,
+                                null));
+        cluster.settle();
+        return cluster.tasks(job).getFirst();
+    }
+
+    private BackupPlan call(Task task, @Nullable BackupEvent event) {
+        return Objects.requireNonNull(
+                backups.answer(node, new Message.BackupCall(1, task.id(), event, List.of()))
+                        .plan());
+    }
+
+    @Test
+    void volumesOfOneServiceAndRepositoryAreCapturedTogether() {
+        start("data", "/a");
+        start("other", "/a");
+        Task logs = start("logs", "/b");
+        BackupPlan plan = call(start("wal", "/a"), null);
+        assertThat(plan.members())
+                .extracting(BackupPlan.Member::volume)
+                .containsExactly("wal", "data");
+        assertThat(plan.exclusion()).isEqualTo(call(logs, null).exclusion());
+        assertThat(BackupSettings.find(plan.settings().labels(), List.of()))
+                .contains(plan.settings());
+    }
+
+    @Test
+    void oneTaskCreatesARepositoryAndThenItIsKnownToExist() {
+        Task data = start("data", "rest:a");
+        Task other = start("other", "rest:a");
+        assertThat(call(data, null).mayCreate()).isTrue();
+        assertThat(call(other, null)).matches(plan -> !plan.mayCreate() && !plan.repositoryUsed());
+        call(data, new BackupEvent.Opened("id"));
+        assertThat(call(data, null).status().repositoryId()).isEqualTo("id");
+        assertThat(call(other, null).repositoryUsed()).isTrue();
+    }
+
+    @Test
+    void knowsOnlyTheLockOwnersOfItsOwnCluster() {
+        Task data = start("data", "/a");
+        Task other = start("other", "/a");
+        String own = call(data, null).scope().lockOwner(node, other.id());
+        var question =
+                new Message.BackupCall(
+                        1,
+                        data.id(),
+                        null,
+                        List.of(
+                                own,
+                                "node1",
+                                new BackupScope("staging", "").lockOwner(node, other.id())));
+        assertThat(backups.answer(node, question).running()).isEqualTo(Map.of(own, true));
+        cluster.end(other, TaskState.FAILED);
+        assertThat(backups.answer(node, question).running()).isEqualTo(Map.of(own, false));
+        assertThat(backups.answer(new NodeId(RandomId.next()), question).plan()).isNull();
+    }
+}

@@ -1,0 +1,21 @@
+package belt.model.backup;
+
+import java.time.Instant;
+import java.util.List;
+
+/// What a node reports to the leader during a backup.
+public sealed interface BackupEvent {
+    /// The repository exists and has this id.
+    record Opened(String repositoryId) implements BackupEvent {}
+
+    /// The snapshots are complete and the repository passed its check.
+    record Saved(List<VolumeSnapshot> snapshots) implements BackupEvent {}
+
+    /// A check read stored data, or found damage.
+    record Checked(Instant time, boolean damaged) implements BackupEvent {}
+
+    /// @param error why expired snapshots were not removed; empty if they were
+    record Pruned(Instant time, String error) implements BackupEvent {}
+
+    record Failed(Instant time, String error) implements BackupEvent {}
+}

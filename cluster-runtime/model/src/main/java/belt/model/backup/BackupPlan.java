@@ -1,0 +1,49 @@
+package belt.model.backup;
+
+import belt.model.VolumeIdentity;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What the leader knows about the backup that a task is to make.
+///
+/// @param trial whether the cluster is a trial restore, which must not write to repositories
+/// @param members the volumes to capture at one moment, the job's own volume first
+/// @param exclusion the same for all jobs that use the same containers; such jobs run one at a time
+/// @param status that of the job's own volume
+/// @param repositoryUsed whether the repository is known to have existed
+/// @param mayCreate false while another task of the cluster may be creating the repository
+public record BackupPlan(
+        BackupScope scope,
+        boolean trial,
+        List<Member> members,
+        String exclusion,
+        BackupStatus status,
+        boolean repositoryUsed,
+        boolean mayCreate) {
+    /// @param identity that of the claim; null while a manager is too old to store it
+    public record Member(BackupSettings settings, @Nullable VolumeIdentity identity) {
+        public String volume() {
+            return settings.volume();
+        }
+
+        public String dataSet() {
+            return identity == null ? "" : identity.id();
+        }
+    }
+
+    /// The plan under a leader that is too old to supply one.
+    public static BackupPlan withoutLeader(BackupSettings settings) {
+        return new BackupPlan(
+                BackupScope.UNKNOWN,
+                false,
+                List.of(new Member(settings, null)),
+                "",
+                BackupStatus.initial(settings.repository()),
+                false,
+                true);
+    }
+
+    public BackupSettings settings() {
+        return members.getFirst().settings();
+    }
+}

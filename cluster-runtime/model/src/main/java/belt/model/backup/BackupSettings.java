@@ -1,0 +1,132 @@
+package belt.model.backup;
+
+import belt.model.ServiceSpec;
+import belt.model.TaskRuntime;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// How a volume is backed up. The settings are stored in the labels of the volume's backup job.
+///
+/// @param repository a directory on the node, or a restic repository URL
+/// @param keep the number of backups to keep; 0 keeps all
+/// @param service the service in whose container `before` runs
+/// @param before a shell command; empty for none
+/// @param maxPause how long containers may be paused; zero reads the files while they run
+/// @param timeout limits a whole run
+public record BackupSettings(
+        String volume,
+        String repository,
+        long keep,
+        String service,
+        String before,
+        Duration beforeTimeout,
+        Duration maxPause,
+        Duration timeout) {
+    /// The label that marks a backup job. Its value is the volume.
+    public static final String LABEL = "belt.backup-of";
+
+    /// The target of the job's secret with the repository password.
+    public static final String PASSWORD = "password";
+
+    /// The target of the job's secret with environment variables for restic.
+    public static final String CREDENTIALS = "credentials";
+
+    public static final Duration DEFAULT_BEFORE_TIMEOUT = Duration.ofHours(1);
+    public static final Duration DEFAULT_MAX_PAUSE = Duration.ofMinutes(2);
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofHours(24);
+
+    private static final String PREFIX = "belt.backup.";
+
+    public boolean pauses() {
+        return maxPause.isPositive();
+    }
+
+    /// Whether the two volumes are captured at one moment if a task mounts both.
+    public boolean combinesWith(BackupSettings other) {
+        return repository.equals(other.repository) && pauses() && other.pauses();
+    }
+
+    public Map<String, String> labels() {
+        return new TreeMap<>(
+                Map.of(
+                        LABEL,
+                        volume,
+                        PREFIX + "repository",
+                        repository,
+                        PREFIX + "keep",
+                        Long.toString(keep),
+                        PREFIX + "service",
+                        service,
+                        PREFIX + "before",
+                        before,
+                        PREFIX + "before-timeout",
+                        beforeTimeout.toString(),
+                        PREFIX + "max-pause",
+                        maxPause.toString(),
+                        PREFIX + "timeout",
+                        timeout.toString()));
+    }
+
+    public static Optional<BackupSettings> find(ServiceSpec spec) {
+        return spec.task().runtime() == TaskRuntime.EXEC
+                ? find(
+                        spec.labels(),
+                        Stream.concat(
+                                        spec.task().container().command().stream(),
+                                        spec.task().container().args().stream())
+                                .toList())
+                : Optional.empty();
+    }
+
+    /// @return empty unless the labels and the command are those of a valid backup job
+    public static Optional<BackupSettings> find(Map<String, String> labels, List<String> command) {
+        String volume = labels.get(LABEL);
+        if (volume == null) {
+            return Optional.empty();
+        }
+        try {
+            return findInScriptArguments(volume, command).or(() -> findInLabels(volume, labels));
+        } catch (NumberFormatException | DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<BackupSettings> findInLabels(
+            String volume, Map<String, String> labels) {
+        UnaryOperator<String> value = key -> labels.getOrDefault(PREFIX + key, "");
+        return Optional.ofNullable(labels.get(PREFIX + "repository"))
+                .map(repository ->
+                        new BackupSettings(
+                                volume,
+                                repository,
+                                Long.parseLong(value.apply("keep")),
+                                value.apply("service"),
+                                value.apply("before"),
+                                Duration.parse(value.apply("before-timeout")),
+                                Duration.parse(value.apply("max-pause")),
+                                Duration.parse(value.apply("timeout"))));
+    }
+
+    /// Older versions of belt write `sh -c SCRIPT backup VOLUME REPOSITORY KEEP SERVICE BEFORE`, and do not update the labels.
+    private static Optional<BackupSettings> findInScriptArguments(
+            String volume, List<String> command) {
+        return command.size() == 9 && command.get(3).equals("backup")
+                ? Optional.of(
+                        new BackupSettings(
+                                volume,
+                                command.get(5),
+                                Long.parseLong(command.get(6)),
+                                command.get(7),
+                                command.get(8),
+                                DEFAULT_BEFORE_TIMEOUT,
+                                DEFAULT_MAX_PAUSE,
+                                DEFAULT_TIMEOUT))
+                : Optional.empty();
+    }
+}
