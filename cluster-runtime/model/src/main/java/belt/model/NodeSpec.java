@@ -16,6 +16,10 @@ public record NodeSpec(
         labels = Map.copyOf(labels);
     }
 
+    public NodeSpec withLabels(Map<String, String> other) {
+        return new NodeSpec(name, other, role, availability);
+    }
+
     public NodeSpec withRole(Role other) {
         return new NodeSpec(name, labels, other, availability);
     }

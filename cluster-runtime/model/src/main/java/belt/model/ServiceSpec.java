@@ -49,6 +49,10 @@ public record ServiceSpec(
         return new ServiceSpec(other, labels, task, mode, update, rollback, endpoint, registryAuth);
     }
 
+    public ServiceSpec withLabels(Map<String, String> other) {
+        return new ServiceSpec(name, other, task, mode, update, rollback, endpoint, registryAuth);
+    }
+
     public ServiceSpec withMode(ServiceMode other) {
         return new ServiceSpec(name, labels, task, other, update, rollback, endpoint, registryAuth);
     }

@@ -6,6 +6,7 @@ import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Query;
 import belt.http.server.Router;
+import belt.http.swarm.node.BeltLabels;
 import belt.http.swarm.node.Filters;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
@@ -115,8 +116,14 @@ public final class NodesApi {
             throws IOException, InterruptedException {
         long version = Requests.version(exchange, "node");
         NodeSpec spec = NodeJson.readSpec(Requests.body(exchange));
-        NodeId id = cluster.store().read(view -> Lookup.node(view, parts.getFirst())).id();
-        cluster.control().updateNode(id, version, spec);
+        Node node = cluster.store().read(view -> Lookup.node(view, parts.getFirst()));
+        cluster.control()
+                .updateNode(
+                        node.id(),
+                        version,
+                        spec.withLabels(
+                                BeltLabels.afterUpdate(
+                                        exchange, node.spec().labels(), spec.labels())));
         exchange.empty(200);
     }
 

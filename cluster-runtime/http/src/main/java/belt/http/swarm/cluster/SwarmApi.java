@@ -7,6 +7,7 @@ import belt.http.dto.SwarmJson;
 import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Router;
+import belt.http.swarm.node.BeltLabels;
 import belt.http.swarm.node.ClusterControl;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
@@ -65,7 +66,9 @@ public final class SwarmApi {
                         SwarmJson.readSigningCa(body));
         ClusterSpec now = cluster(leading).spec();
 
-        ClusterSpec wanted = SwarmJson.readSpec(body, now);
+        ClusterSpec sent = SwarmJson.readSpec(body, now);
+        ClusterSpec wanted =
+                sent.withLabels(BeltLabels.afterUpdate(exchange, now.labels(), sent.labels()));
         SwarmCheck.check(wanted);
         if (rotation.unlockKey() && !wanted.autoLockManagers()) {
             throw ApiError.badRequest("cannot rotate because autolock is not turned on");

@@ -9,6 +9,8 @@ import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
+import belt.http.swarm.node.BeltLabels;
+import belt.http.swarm.node.ClientKind;
 import belt.http.swarm.node.Filters;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
@@ -113,7 +115,13 @@ public final class FilesApi {
         if (!same) {
             throw Rpc.invalidArgument("only updates to Labels are allowed");
         }
-        cluster.control().relabelFile(file.id(), version, wanted.labels());
+        cluster.control()
+                .relabelFile(
+                        file.id(),
+                        version,
+                        ClientKind.of(exchange) == ClientKind.BELT
+                                ? wanted.labels()
+                                : BeltLabels.merge(file.labels(), wanted.labels()));
         exchange.empty(200);
     }
 

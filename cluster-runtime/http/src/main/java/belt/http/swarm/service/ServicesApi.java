@@ -3,6 +3,7 @@ package belt.http.swarm.service;
 import belt.core.Secret;
 import belt.core.scale.Autoscale;
 import belt.http.check.ServiceCheck;
+import belt.http.dto.Fields;
 import belt.http.dto.OlderClient;
 import belt.http.dto.ServiceDefaults;
 import belt.http.dto.ServiceJson;
@@ -22,6 +23,7 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.store.View;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -59,11 +61,15 @@ public final class ServicesApi {
             }
         }
         boolean counted = exchange.query().strictFlag("status") && !exchange.version().before(41);
+        boolean hidesBackups = StackBackupJobs.areHiddenFrom(exchange, filters);
         List<Row> rows =
                 cluster.store()
                         .read(view ->
                                 view.services().stream()
                                         .filter(each -> matches(each, filters))
+                                        .filter(each ->
+                                                !hidesBackups
+                                                        || !StackBackupJobs.isProtected(view, each))
                                         .map(each -> row(view, each, counted))
                                         .toList());
         exchange.longJson(
@@ -89,7 +95,7 @@ public final class ServicesApi {
 
     private void create(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
             throws IOException, InterruptedException {
-        ServiceSpec sent = read(exchange);
+        ServiceSpec sent = read(exchange, Requests.body(exchange));
         ServiceSpec spec = sent.name().isEmpty() ? sent.withName(names.next()) : sent;
         ServiceCheck.check(spec);
         NodePorts.check(spec, null);
@@ -104,9 +110,8 @@ public final class ServicesApi {
                         }));
     }
 
-    private static ServiceSpec read(Exchange exchange) throws IOException, InterruptedException {
-        return OlderClient.drop(
-                ServiceSpecReader.read(Requests.body(exchange)), exchange.version());
+    private static ServiceSpec read(Exchange exchange, Fields body) {
+        return OlderClient.drop(ServiceSpecReader.read(body), exchange.version());
     }
 
     private void inspect(
@@ -126,13 +131,18 @@ public final class ServicesApi {
             throws IOException, InterruptedException {
         long version = Requests.version(exchange, "service");
         boolean back = wantsRollback(exchange.query().text("rollback"));
-        ServiceSpec sent = read(exchange);
+        Fields body = Requests.body(exchange);
+        ServiceSpec sent = read(exchange, body);
+        var warnings = new ArrayList<String>();
         Service service = cluster.store().read(view -> Lookup.service(view, parts.getFirst()));
         if (back) {
             cluster.control().rollbackService(service.id(), version);
         } else {
             // Docker gives a spec without a name a random one, then rejects it as a rename
-            ServiceSpec spec = sent.name().isEmpty() ? sent.withName(service.spec().name()) : sent;
+            ServiceSpec named = sent.name().isEmpty() ? sent.withName(service.spec().name()) : sent;
+            var preserved = PreservedSettings.of(exchange, body, service.spec(), named);
+            ServiceSpec spec = preserved.spec();
+            warnings.addAll(preserved.warnings());
             ServiceCheck.check(spec);
             NodePorts.check(spec, service.spec());
             Secret sentAuth = registryAuth(exchange);
@@ -140,15 +150,21 @@ public final class ServicesApi {
             cluster.control().updateService(service.id(), version, spec.withRegistryAuth(auth));
             long replicas = spec.bounded().replicas();
             if (replicas != spec.replicas()) {
-                String warning =
+                warnings.add(
                         "the service gets %d replicas and not %d: see its labels %smin and max"
-                                .formatted(replicas, spec.replicas(), Autoscale.PREFIX);
-                exchange.json(
-                        200, json -> json.object(o -> o.textsIfAny("Warnings", List.of(warning))));
-                return;
+                                .formatted(replicas, spec.replicas(), Autoscale.PREFIX));
             }
         }
-        exchange.json(200, json -> json.object(o -> o.nothing("Warnings")));
+        exchange.json(
+                200,
+                json ->
+                        json.object(o -> {
+                            if (warnings.isEmpty()) {
+                                o.nothing("Warnings");
+                            } else {
+                                o.textsIfAny("Warnings", warnings);
+                            }
+                        }));
     }
 
     /// The credentials from the client's `--with-registry-auth`; the nodes pull with them.
@@ -182,8 +198,12 @@ public final class ServicesApi {
     }
 
     private void remove(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) {
-        ServiceId id = cluster.store().read(view -> Lookup.service(view, parts.getFirst())).id();
-        cluster.control().removeService(id);
+        Service service = cluster.store().read(view -> Lookup.service(view, parts.getFirst()));
+        cluster.control().removeService(service.id());
+        cluster.store()
+                .read(view ->
+                        StackBackupJobs.removedWith(exchange, view, service, parts.getFirst()))
+                .forEach(job -> cluster.control().removeService(job.id()));
         exchange.empty(200);
     }
 }

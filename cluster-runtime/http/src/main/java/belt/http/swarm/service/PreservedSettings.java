@@ -1,0 +1,90 @@
+package belt.http.swarm.service;
+
+import belt.core.schedule.Schedule;
+import belt.http.dto.Fields;
+import belt.http.server.Exchange;
+import belt.http.swarm.node.BeltLabels;
+import belt.http.swarm.node.ClientKind;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// A service update, completed with the settings of belt that its client does not know.
+///
+/// @param warnings tell the client what was kept
+record PreservedSettings(ServiceSpec spec, List<String> warnings) {
+
+    /// @param body the request from which `sent` was read
+    static PreservedSettings of(
+            Exchange exchange, Fields body, ServiceSpec stored, ServiceSpec sent) {
+        Fields task = body.object("TaskTemplate");
+        // An inspected spec has a runtime, and one converted from a compose file has none.
+        boolean edited = !task.text("Runtime").isEmpty();
+        boolean authoritative =
+                switch (ClientKind.of(exchange)) {
+                    case BELT -> true;
+                    // `docker service update` sends this parameter unless it sends credentials.
+                    case DOCKER_CLI ->
+                            edited || !exchange.query().text("registryAuthFrom").isEmpty();
+                    case OTHER -> false;
+                };
+        if (authoritative) {
+            return new PreservedSettings(sent, List.of());
+        }
+        ServiceSpec spec = sent.withLabels(BeltLabels.merge(stored.labels(), sent.labels()));
+        if (stored.schedule().isPresent()
+                && !sent.labels().containsKey(Schedule.CRON)
+                && sent.mode() instanceof ServiceMode.Replicated) {
+            spec = asImpliedJob(spec, stored, task.has("RestartPolicy"));
+        }
+        boolean scalesOnPurpose =
+                edited
+                        || (sent.autoscale().isPresent()
+                                && !sent.labels().containsKey(StackBackupJobs.NAMESPACE));
+        if (!scalesOnPurpose
+                && stored.autoscale().isPresent()
+                && stored.replicas() > 0
+                && sent.replicas() > 0) {
+            spec = spec.withMode(stored.mode());
+        }
+        return new PreservedSettings(spec, warnings(spec, sent));
+    }
+
+    /// `x-belt.schedule` turns a service without a mode into a job that is not restarted and has no rolling updates.
+    private static ServiceSpec asImpliedJob(
+            ServiceSpec spec, ServiceSpec stored, boolean hasRestartPolicy) {
+        ServiceMode mode =
+                stored.mode().isPerNode()
+                        ? stored.mode()
+                        : new ServiceMode.ReplicatedJob(spec.replicas(), spec.replicas());
+        ServiceSpec job =
+                spec.withMode(
+                                spec.labels().containsKey(StackBackupJobs.NAMESPACE)
+                                        ? mode
+                                        : stored.mode())
+                        .withUpdate(stored.update())
+                        .withRollback(stored.rollback());
+        return hasRestartPolicy
+                ? job
+                : job.withTask(job.task().withRestart(stored.task().restart()));
+    }
+
+    private static List<String> warnings(ServiceSpec spec, ServiceSpec sent) {
+        String kept =
+                spec.labels().entrySet().stream()
+                        .filter(label ->
+                                !label.getValue().equals(sent.labels().get(label.getKey())))
+                        .map(Map.Entry::getKey)
+                        .sorted()
+                        .collect(Collectors.joining(", "));
+        return kept.isEmpty()
+                ? List.of()
+                : List.of(
+                        "kept belt's labels "
+                                + kept
+                                + "; to remove one, run docker service update --label-rm LABEL "
+                                + spec.name());
+    }
+}

@@ -1,0 +1,65 @@
+package belt.http.swarm.service;
+
+import belt.http.server.Exchange;
+import belt.http.swarm.node.ClientKind;
+import belt.http.swarm.node.Filters;
+import belt.model.Service;
+import belt.store.View;
+import java.util.List;
+
+/// Protects a stack's backup jobs from `docker stack deploy --prune`, which removes every listed service that is not in the compose file.
+/// `docker stack rm` sends the same requests. So the jobs are omitted from the list that both commands read, and are removed together with
+/// the stack's last service.
+final class StackBackupJobs {
+    static final String NAMESPACE = "com.docker.stack.namespace";
+    private static final String BACKUP_OF = "belt.backup-of";
+
+    private StackBackupJobs() {}
+
+    /// Whether the `docker` command lists the services of one stack in order to change them. For display it also requests their status.
+    static boolean areHiddenFrom(Exchange exchange, Filters filters) {
+        List<String> labels = filters.all("label");
+        return ClientKind.of(exchange) == ClientKind.DOCKER_CLI
+                && !exchange.query().strictFlag("status")
+                && !filters.has("name")
+                && !filters.has("id")
+                && !filters.has("mode")
+                && labels.size() == 1
+                && labels.getFirst().startsWith(NAMESPACE + "=");
+    }
+
+    /// Whether this is a backup job of a stack that still has services of its own.
+    static boolean isProtected(View view, Service service) {
+        return isBackup(service)
+                && !siblings(view, service).stream().allMatch(StackBackupJobs::isBackup);
+    }
+
+    /// The backup jobs to remove together with a service.
+    ///
+    /// @param reference how the request names the service; `docker stack rm` uses the id
+    static List<Service> removedWith(
+            Exchange exchange, View view, Service service, String reference) {
+        if (ClientKind.of(exchange) != ClientKind.DOCKER_CLI
+                || isBackup(service)
+                || !service.id().value().equals(reference)) {
+            return List.of();
+        }
+        List<Service> rest = siblings(view, service);
+        return rest.stream().allMatch(StackBackupJobs::isBackup) ? rest : List.of();
+    }
+
+    private static boolean isBackup(Service service) {
+        return service.spec().labels().containsKey(BACKUP_OF);
+    }
+
+    private static List<Service> siblings(View view, Service service) {
+        String stack = service.spec().labels().get(NAMESPACE);
+        return stack == null
+                ? List.of()
+                : view.services().stream()
+                        .filter(each ->
+                                !each.id().equals(service.id())
+                                        && stack.equals(each.spec().labels().get(NAMESPACE)))
+                        .toList();
+    }
+}
