@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The images of an engine. Archives pass as streams, whatever their size.
@@ -31,6 +33,20 @@ public final class EngineImages {
     public interface Reader<T> {
         T read(InputStream archive) throws IOException;
     }
+
+    /// What a registry says about an image.
+    public enum RegistryAnswer {
+        PRESENT,
+        LOGIN_REQUIRED,
+        /// The registry does not have the image, or does not answer.
+        UNAVAILABLE
+    }
+
+    private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(10);
+
+    /// Engines report some of these with status 500, so only the text identifies them.
+    private static final Pattern LOGIN_REQUIRED =
+            Pattern.compile("(?i)unauthorized|denied:|no basic auth credentials|403 Forbidden");
 
     private final EngineApi api;
 
@@ -69,7 +85,15 @@ public final class EngineImages {
 
     /// Loads an archive as `docker save` writes it.
     public void load(InputStream archive) throws InterruptedException {
-        follow(api.upload("/images/load?quiet=1", archive), _ -> {});
+        follow(
+                api.upload("/images/load?quiet=1", archive),
+                step -> {
+                    // The containerd store reports this as progress, and keeps the unusable image.
+                    String text = step.path("stream").asText();
+                    if (text.startsWith("Error unpacking image")) {
+                        throw new BeltException.OperationFailed(EngineProblem.FAILED, text.strip());
+                    }
+                });
     }
 
     private static void follow(EngineApi.Stream progress, Consumer<JsonNode> steps)
@@ -152,11 +176,42 @@ public final class EngineImages {
                 Stream.of(image.tags(), image.digests(), List.of(image.id()))
                         .flatMap(List::stream)
                         .toList()) {
-            try {
-                api.delete("/images/" + name);
-            } catch (BeltException.NotFound _) {
-                // it went with its last tag
-            }
+            untag(name);
+        }
+    }
+
+    /// Removes one name, and the image with its last name. Has no effect if the name does not exist.
+    public void untag(String name) throws InterruptedException {
+        try {
+            api.delete("/images/" + name);
+        } catch (BeltException.NotFound _) { // already removed
+        }
+    }
+
+    /// Whether the engine uses the containerd image store. There an image's id is the digest of its manifest instead of its configuration.
+    public boolean usesContainerd() throws InterruptedException {
+        return api.get("/info")
+                .path("DriverStatus")
+                .toString()
+                .contains("io.containerd.snapshotter");
+    }
+
+    /// The digests of an image's uncompressed layers, the lowest first.
+    public List<String> layers(String id) throws InterruptedException {
+        return names(api.get("/images/" + id + "/json").path("RootFS").path("Layers"));
+    }
+
+    /// Asks a registry for an image, without credentials.
+    ///
+    /// @param reference `repository@digest`
+    public RegistryAnswer askRegistry(String reference) throws InterruptedException {
+        try {
+            api.within(REGISTRY_TIMEOUT, () -> api.get("/distribution/" + reference + "/json"));
+            return RegistryAnswer.PRESENT;
+        } catch (BeltException e) {
+            return LOGIN_REQUIRED.matcher(String.valueOf(e.getMessage())).find()
+                    ? RegistryAnswer.LOGIN_REQUIRED
+                    : RegistryAnswer.UNAVAILABLE;
         }
     }
 

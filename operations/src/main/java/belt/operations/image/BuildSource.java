@@ -21,7 +21,6 @@ import java.util.stream.Collectors;
 
 /// What an image is built from. The tag of its name is a digest of all that, so the name says whether it was built before.
 public final class BuildSource {
-    private static final int TAG_DIGITS = 16;
 
     private final String place;
     private final BuildFolder folder;
@@ -50,7 +49,9 @@ public final class BuildSource {
                                         each.replaceFirst("^linux/", "").replaceFirst("/.*", "")))
                         .toList();
         String key = Sha256.ofText(Json.compact(List.of(content, options, architectures)));
-        this.image = new ClusterImage(repository(service), key.substring(0, TAG_DIGITS), "");
+        this.image =
+                new ClusterImage(
+                        repository(service), key.substring(0, ClusterImage.BUILD_TAG_DIGITS), "");
     }
 
     /// Reads all its files.

@@ -76,6 +76,9 @@ final class ImagePulls {
                 own.provide(ours.get());
             } else {
                 engine.pull(spec.image(), spec.credentials());
+                if (own != null) {
+                    own.recordPull(spec.image());
+                }
             }
         } catch (BeltException e) {
             LOG.warn("image {} is not on this node: {}", spec.image(), e.getMessage());

@@ -11,11 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Between the store and archives as `docker save` writes them.
 final class ImageArchive {
@@ -31,6 +33,31 @@ final class ImageArchive {
 
     private ImageArchive() {}
 
+    /// The archive has only the image's manifest. The containerd store exports no more if it lacks a compressed layer, which it does not
+    /// download when another image has already unpacked the same content.
+    static final class Incomplete extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient Map<?, ?> config;
+        private final transient List<?> layers;
+
+        private Incomplete(Map<?, ?> config, List<?> layers) {
+            super("the engine has exported it without its layers, because it lacks one of them");
+            this.config = config;
+            this.layers = layers;
+        }
+
+        /// The OCI descriptor of the configuration.
+        Map<?, ?> config() {
+            return config;
+        }
+
+        /// The OCI descriptors of the layers.
+        List<?> layers() {
+            return layers;
+        }
+    }
+
     /// Stores the one image of an archive, which may be compressed with gzip. Layers are found by their content, so the layouts of
     /// all engines are alike here.
     ///
@@ -39,11 +66,13 @@ final class ImageArchive {
             InputStream archive, ImageStore store, Map<String, String> digests) throws IOException {
         var tar = new TarInput(Blobs.unpacked(archive));
         int files = 0;
+        var seen = new ArrayList<String>();
         for (Optional<String> name = tar.nextFile(); name.isPresent(); name = tar.nextFile()) {
             if (files++ == MAX_FILES) {
                 throw new IOException("it has more than " + MAX_FILES + " files");
             }
             String file = name.get().replaceFirst("^\\./", "");
+            seen.add(file);
             String known = digests.get(file);
             if (!FOR_OLD_ENGINES.matcher(file).matches()
                     && (known == null || !store.blobs().has(known))) {
@@ -59,14 +88,37 @@ final class ImageArchive {
         if (images.size() != 1) {
             throw new IOException("it has " + images.size() + " images, not one");
         }
-        String config =
+        String configFile =
                 images.getFirst() instanceof Map<?, ?> image
-                        ? digests.get(String.valueOf(image.get("Config")))
-                        : null;
+                        ? String.valueOf(image.get("Config"))
+                        : "";
+        String config = digests.get(configFile);
         if (config == null) {
-            throw new IOException("its configuration is missing");
+            throw seen.stream()
+                    .filter(LAYER.asMatchPredicate())
+                    .flatMap(file -> Stream.ofNullable(digests.get(file)))
+                    .flatMap(blob -> findManifest(store.blobs(), blob, configFile).stream())
+                    .findFirst()
+                    .orElseGet(() -> new IOException("its configuration is missing"));
         }
         return store.add(config);
+    }
+
+    /// An {@link Incomplete} if the blob is the manifest that refers to the missing configuration.
+    private static Optional<IOException> findManifest(Blobs blobs, String blob, String configFile) {
+        try {
+            return ImageConfig.json(blobs.document(blob)) instanceof Map<?, ?> manifest
+                            && manifest.get("config") instanceof Map<?, ?> config
+                            && manifest.get("layers") instanceof List<?> layers
+                            && configFile.equals(
+                                    "blobs/sha256/"
+                                            + ClusterImage.hex(
+                                                    String.valueOf(config.get("digest"))))
+                    ? Optional.of(new Incomplete(config, layers))
+                    : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty(); // a layer
+        }
     }
 
     /// Writes an image for an engine.

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Removes unused images while a disk is nearly full. For one thread.
+/// Removes unused images that can be fetched again while a disk is nearly full. For one thread.
 final class ImageCollector {
     /// The share of a disk from which on images are removed.
     static final double HIGH = 0.85;
@@ -31,13 +31,22 @@ final class ImageCollector {
     private final ImageStore store;
     private final LeaderQuestions leader;
     private final Path folder;
+    private final ImageOrigins origins;
+    private final ImageSources sources;
     private @Nullable Path engineFolder;
 
     /// An image goes when it was unused at two looks in a row: one that was just pulled gets its container meanwhile.
     private Set<String> unusedBefore = Set.of();
 
     /// @param folder the store's
-    ImageCollector(DockerEngine engine, ImageStore store, LeaderQuestions leader, Path folder) {
+    ImageCollector(
+            DockerEngine engine,
+            ImageStore store,
+            LeaderQuestions leader,
+            ImageOrigins origins,
+            Path folder) {
+        this.origins = origins;
+        this.sources = new ImageSources(origins, engine.images()::askRegistry);
         this.engine = engine;
         this.store = store;
         this.leader = leader;
@@ -63,8 +72,22 @@ final class ImageCollector {
         unusedBefore = unused.stream().map(UnusedImages.Unused::id).collect(Collectors.toSet());
         for (UnusedImages.Unused image : unused) {
             if (before.contains(image.id()) && fullness() > LOW) {
-                store.whileUnused(() -> remove(image));
+                collect(image);
             }
+        }
+        store.whileUnused(() -> {
+            origins.retain(engine.images().list());
+            return true;
+        });
+    }
+
+    private void collect(UnusedImages.Unused image) throws IOException, InterruptedException {
+        boolean stored = store.find(image.id()).isPresent();
+        if (image.inEngine() == null || sources.isReplaceable(image.inEngine(), stored)) {
+            store.whileUnused(() -> remove(image));
+        } else if (stored) {
+            store.whileUnused(
+                    () -> remove(new UnusedImages.Unused(image.id(), image.since(), null)));
         }
     }
 

@@ -6,11 +6,14 @@ import belt.engine.DockerEngine;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,13 +25,25 @@ record ImageLoader(DockerEngine engine, ImageStore store, ImageFetcher fetcher) 
     ///
     /// @param image pinned
     void load(ClusterImage image) throws IOException, InterruptedException {
-        if (engine.findImage(image.digest()).isPresent()) { // built here, or known by another name
-            engine.images().tag(image.digest(), image.engineName());
-            return;
+        for (String present : List.of(image.digest(), localName(image.digest()))) {
+            if (engine.findImage(present).isPresent()) { // built here, or known by another name
+                engine.images().tag(present, image.engineName());
+                return;
+            }
         }
+        boolean containerd = engine.images().usesContainerd();
         ImageStore.Stored stored = fetcher.require(image.digest());
         try {
-            send(stored, image.engineName(), knownLayers(stored));
+            int known = knownLayers(stored, containerd);
+            send(
+                    image.engineName(),
+                    containerd && known > 0
+                            ? out ->
+                                    new OciArchive(out, store.blobs())
+                                            .write(stored, image.engineName(), known)
+                            : out ->
+                                    ImageArchive.write(
+                                            stored, image.engineName(), known, store.blobs(), out));
         } catch (BeltException.OperationFailed
                 | BeltException.InvalidInput
                 | BeltException.Unreachable e) {
@@ -39,19 +54,52 @@ record ImageLoader(DockerEngine engine, ImageStore store, ImageFetcher fetcher) 
             for (String blob : stored.blobs()) {
                 store.verify(blob);
             }
-            send(fetcher.require(image.digest()), image.engineName(), 0);
+            ImageStore.Stored verified = fetcher.require(image.digest());
+            send(
+                    image.engineName(),
+                    out -> ImageArchive.write(verified, image.engineName(), 0, store.blobs(), out));
         }
     }
 
+    /// The name of an image that was built or pulled on this node, in an engine that does not know it by the cluster's digest.
+    static String localName(String digest) {
+        return new ClusterImage("belt/local", "latest", digest).engineName();
+    }
+
+    /// Gives the engine the layers that it needs to export an image.
+    ///
+    /// @return the name under which it can be exported
+    String complete(String id, ImageArchive.Incomplete image)
+            throws IOException, InterruptedException {
+        String name = localName(String.valueOf(image.config().get("digest")));
+        List<String> layers = engine.images().layers(id);
+        send(name, out -> new OciArchive(out, store.blobs()).complete(image, layers, name));
+        return name;
+    }
+
+    /// The digests of the images that were loaded from the store. Those built or pulled here have differently compressed layers.
+    private Set<String> loaded() throws InterruptedException {
+        return engine.images().list().stream()
+                .flatMap(image ->
+                        image.tags().stream()
+                                .flatMap(tag -> ClusterImage.findDigest(tag).stream())
+                                .filter(digest -> !image.tags().contains(localName(digest))))
+                .collect(Collectors.toSet());
+    }
+
     /// How many of the lowest layers the engine has from other images.
-    private int knownLayers(ImageStore.Stored image) throws InterruptedException {
+    private int knownLayers(ImageStore.Stored image, boolean containerd)
+            throws InterruptedException {
         List<ImageStore.Stored> nearestFirst =
                 store.list().stream()
                         .filter(other -> shared(image, other) > 0)
                         .sorted(Comparator.comparingInt(other -> -shared(image, other)))
                         .toList();
+        Set<String> loaded = containerd && !nearestFirst.isEmpty() ? loaded() : Set.of();
         for (ImageStore.Stored other : nearestFirst) {
-            if (engine.findImage(other.digest()).isPresent()) {
+            if (containerd
+                    ? loaded.contains(other.digest())
+                    : engine.findImage(other.digest()).isPresent()) {
                 return shared(image, other);
             }
         }
@@ -63,8 +111,11 @@ record ImageLoader(DockerEngine engine, ImageStore store, ImageFetcher fetcher) 
         return first < 0 ? one.layers().size() : first;
     }
 
-    private void send(ImageStore.Stored image, String name, int known)
-            throws IOException, InterruptedException {
+    private interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    private void send(String name, Content content) throws IOException, InterruptedException {
         Pipe pipe = Pipe.open();
         try (InputStream archive = Channels.newInputStream(pipe.source())) {
             Thread.ofVirtual()
@@ -72,18 +123,22 @@ record ImageLoader(DockerEngine engine, ImageStore store, ImageFetcher fetcher) 
                     .start(() -> {
                         try (var out =
                                 new BufferedOutputStream(Channels.newOutputStream(pipe.sink()))) {
-                            ImageArchive.write(image, name, known, store.blobs(), out);
+                            content.writeTo(out);
                         } catch (
                                 IOException
                                         e) { // the engine then refuses the archive, whose manifest
                             // is its last file
                             LOG.warn(
                                     "image {} was not passed to the engine: {}",
-                                    image.digest(),
+                                    name,
                                     e.toString());
                         }
                     });
             engine.images().load(archive);
+        } catch (BeltException.OperationFailed e) {
+            // An image that was not unpacked must not count as present.
+            engine.images().untag(name);
+            throw e;
         }
     }
 }

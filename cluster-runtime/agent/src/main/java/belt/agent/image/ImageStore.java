@@ -183,6 +183,16 @@ final class ImageStore {
         changed.run();
     }
 
+    synchronized void untag(String name) throws IOException {
+        for (Stored image : list()) {
+            var tags = new ArrayList<>(image.summary().tags());
+            if (tags.removeIf(tag -> tag.name().equals(name))) {
+                write(new Stored(image.summary().withTags(tags), image.layers(), image.added()));
+            }
+        }
+        changed.run();
+    }
+
     private void write(Stored image) throws IOException {
         Files.createDirectories(folder);
         AtomicFile.of(file(image.digest())).write(CODEC.encode(image));

@@ -32,6 +32,7 @@ public final class NodeImages {
 
     private final DockerEngine engine;
     private final Path folder;
+    private final ImageOrigins origins;
     private final InstantSource clock;
     private final KeyedLocks loads = new KeyedLocks();
     private volatile @Nullable Member member;
@@ -44,6 +45,7 @@ public final class NodeImages {
     public NodeImages(DockerEngine engine, Path folder, InstantSource clock) {
         this.engine = engine;
         this.folder = folder;
+        this.origins = new ImageOrigins(folder.resolve("origins"));
         this.clock = clock;
     }
 
@@ -51,7 +53,8 @@ public final class NodeImages {
     public void join(ImageExchange.Membership node) {
         leave();
         var exchange = new ImageExchange(node, folder, clock);
-        var collector = new ImageCollector(engine, exchange.store(), exchange.leader(), folder);
+        var collector =
+                new ImageCollector(engine, exchange.store(), exchange.leader(), origins, folder);
         member =
                 new Member(
                         exchange,
@@ -141,7 +144,12 @@ public final class NodeImages {
                                     .toList()) {
                         provide(base);
                     }
-                    return adopt(engine.images().build(ofEngine, context, output));
+                    return adopt(
+                            engine.images()
+                                    .build(
+                                            ofEngine,
+                                            context,
+                                            origins.buildRecorder().andThen(output)));
                 });
     }
 
@@ -154,7 +162,25 @@ public final class NodeImages {
                 NodeImageProblem.BAD_ARCHIVE,
                 () -> {
                     engine.pull(reference, login);
+                    recordPull(reference);
                     return adopt(engine.findImage(reference).orElse(reference));
+                });
+    }
+
+    /// Records that the engine has just pulled an image, so that the collector may remove it later.
+    public void recordPull(String reference) throws InterruptedException {
+        engine.findImage(reference)
+                .filter(ClusterImage::isDigest)
+                .ifPresent(id -> origins.pulled(id, reference));
+    }
+
+    /// Removes a name on this manager. The collector may then remove the image.
+    public void untag(String name) throws InterruptedException {
+        using(
+                NodeImageProblem.UNAVAILABLE,
+                () -> {
+                    exchange().store().untag(name);
+                    return true;
                 });
     }
 
@@ -169,6 +195,20 @@ public final class NodeImages {
         } catch (IOException e) {
             LOG.info("image {} is read through the engine's API: {}", id, e.toString());
         }
+        try {
+            String digest = export(id, store);
+            if (!digest.equals(id)) {
+                engine.images().tag(id, ImageLoader.localName(digest));
+            }
+            return digest;
+        } catch (ImageArchive.Incomplete e) {
+            LOG.info("completing image {} with layers from the store", id);
+            return export(
+                    new ImageLoader(engine, store, exchange().fetcher()).complete(id, e), store);
+        }
+    }
+
+    private String export(String id, ImageStore store) throws IOException, InterruptedException {
         var files = new HashMap<>(savedLayers);
         String digest =
                 engine.images()

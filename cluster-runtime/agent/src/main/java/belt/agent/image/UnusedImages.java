@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which images a node can do without.
+/// Finds the images that nothing on a node uses.
 final class UnusedImages {
     private UnusedImages() {}
 
@@ -29,7 +29,10 @@ final class UnusedImages {
         Set<String> parents =
                 engine.stream().map(EngineImages.Listed::parent).collect(Collectors.toSet());
         for (EngineImages.Listed image : engine) {
-            if (!parents.contains(image.id()) && isReplaceable(image)) {
+            if (!parents.contains(image.id())
+                    && image.tags().stream()
+                            .flatMap(tag -> ClusterImage.findDigest(tag).stream())
+                            .noneMatch(needed::contains)) {
                 Unused stored = unused.get(image.id());
                 unused.put(
                         image.id(),
@@ -43,11 +46,5 @@ final class UnusedImages {
         return unused.values().stream()
                 .sorted(Comparator.comparing(Unused::since).thenComparing(Unused::id))
                 .toList();
-    }
-
-    /// What somebody has loaded or built on this node under a name may exist nowhere else.
-    private static boolean isReplaceable(EngineImages.Listed image) {
-        return !image.digests().isEmpty()
-                || image.tags().stream().allMatch(tag -> ClusterImage.find(tag).isPresent());
     }
 }

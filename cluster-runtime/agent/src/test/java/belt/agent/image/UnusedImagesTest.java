@@ -28,17 +28,17 @@ class UnusedImagesTest {
     }
 
     @Test
-    void onlyWhatCanComeAgainGoesTheOldestFirst() {
+    void listsUnusedImagesTheOldestFirst() {
         var engine =
                 List.of(
                         listed("pulled", "", "nginx:1", "nginx@sha256:1", 3),
-                        listed("by hand", "", "mine:1", "", 1),
+                        listed("manifest", "", "belt.internal/web:" + "a".repeat(64), "", 1),
                         listed("base", "", "debian:12", "debian@sha256:2", 1),
                         listed("stage", "base", "", "", 2),
                         listed("built", "", "belt.internal/web:1", "", 1),
                         listed("needed", "", "belt.internal/web:2", "", 1));
         var store = List.of(stored("built", 5), stored("needed", 1), stored("pushed", 4));
-        assertThat(UnusedImages.of(engine, store, Set.of("needed")))
+        assertThat(UnusedImages.of(engine, store, Set.of("needed", "sha256:" + "a".repeat(64))))
                 .extracting(UnusedImages.Unused::id)
                 .containsExactly("stage", "pulled", "pushed", "built");
     }

@@ -16,6 +16,9 @@ public record ClusterImage(String repository, String tag, String digest) {
     /// The parameter of a build that names, with commas, the images of the cluster that its Dockerfile needs.
     public static final String BASES = "bases";
 
+    /// The tag of an image built from a compose file is this many hexadecimal digits of its sources' digest.
+    public static final int BUILD_TAG_DIGITS = 16;
+
     private static final String PART = "[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*";
     private static final Pattern DIGEST = Pattern.compile("sha256:[0-9a-f]{64}");
     private static final Pattern NAME =
@@ -69,5 +72,17 @@ public record ClusterImage(String repository, String tag, String digest) {
 
     public ClusterImage pinned(String other) {
         return new ClusterImage(repository, tag, other);
+    }
+
+    /// Whether this names a build, which a deployment repeats if the image is missing.
+    public boolean isBuild() {
+        return tag.matches("[0-9a-f]{" + BUILD_TAG_DIGITS + "}");
+    }
+
+    /// The digest in a name that {@link #engineName} returned; empty for other names.
+    public static Optional<String> findDigest(String engineName) {
+        return find(engineName)
+                .map(image -> "sha256:" + image.tag())
+                .filter(ClusterImage::isDigest);
     }
 }
