@@ -17,7 +17,6 @@ final class ForeignWords {
                     Map.entry("volume inspect", "belt docker volume inspect VOLUME"),
                     Map.entry("images", "belt image ls"),
                     Map.entry("image inspect", "belt docker image inspect IMAGE"),
-                    Map.entry("image rm", "belt docker image rm IMAGE"),
                     Map.entry("image build", "belt docker image build FOLDER"),
                     Map.entry("container", "belt docker container ls"),
                     Map.entry("swarm ls", "belt node ls"),

@@ -131,6 +131,7 @@ final class CommandLines {
                     cluster rm prod
                     cluster backup demo.backup
                     cluster restore saved.backup node3
+                    cluster resume
                     init node3
                     join node3
                     swarm join node1 node3
@@ -190,6 +191,7 @@ final class CommandLines {
                     stack rm old
                     image push --archive shop.yaml shop:1
                     image pull nginx:1
+                    image rm shop:9
                     machine create -d fake --bare box
                     machine env --docker-context box node1
                     machine kill node2

@@ -2,15 +2,22 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.agent.describe.NodeDescriber;
 import belt.cli.hosts.Guests;
 import belt.client.NodeSummary;
 import belt.core.group.GroupLabels;
 import belt.daemon.testkit.Await;
+import belt.daemon.testkit.FakeMachine;
 import belt.daemon.testkit.TestNode;
+import belt.model.LocalVolume;
+import belt.model.NodeDescription;
+import belt.model.NodeVolumes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +28,9 @@ import org.junit.jupiter.api.Test;
 class GroupsTest {
     private static final String WEB =
             "service create -d --name web --constraint node.labels.tier==web --replicas-max-per-node 1 --restart-delay 0s example/web";
+
+    private static final NodeVolumes UPLOADS =
+            new NodeVolumes(List.of(new LocalVolume("uploads", false, null, false)), List.of());
 
     private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
     private HostedCluster cluster;
@@ -169,5 +179,83 @@ class GroupsTest {
         assertThat(guests.boots())
                 .containsExactlyInAnyOrder("pool1", "pool2", "pool3", "pool1", "pool1");
         assertThat(controller.errSoFar()).contains("has not joined");
+    }
+
+    private TestNode restartWith(String name, Consumer<FakeMachine> change) {
+        TestNode node = cluster.hosts().nodes().node(name);
+        change.accept(node.machine());
+        node.restart();
+        cluster.hosts().nodes().awaitReady();
+        return node;
+    }
+
+    @Test
+    void keepsIdleMachinesThatHoldDataOrCannotTell() {
+        rules(0, 4);
+        join("pool[1:4]");
+        restartWith("pool1", machine -> machine.holding(() -> UPLOADS));
+        restartWith(
+                "pool2",
+                machine ->
+                        machine.features(
+                                NodeDescriber.ON_NETWORKS.stream()
+                                        .filter(each -> !each.equals(NodeDescription.VOLUMES))
+                                        .toList()));
+        var written = new AtomicBoolean();
+        restartWith(
+                "pool3",
+                machine ->
+                        machine.holding(() -> {
+                            written.compareAndSet(
+                                    false, cluster.node("pool3").availability().equals("drain"));
+                            return written.get()
+                                    ? new NodeVolumes(List.of(), List.of(), List.of("/srv/late"))
+                                    : NodeVolumes.NONE;
+                        }));
+        cluster.belt("service create --name agent --mode global example/web");
+        running.start();
+
+        awaitLater("pool3 is not needed, and stays: it holds data in /srv/late");
+        awaitPool("pool1", "pool2", "pool3");
+        assertThat(cluster.node("pool3").availability()).isEqualTo("active");
+        assertThat(controller.errSoFar())
+                .contains("pool2 is not needed, and stays: it has not reported");
+        awaitWhy("pool", "pool1 is not needed, and stays: it holds volume uploads");
+    }
+
+    @Test
+    void healsAroundDeadMachinesThatMayHoldData() {
+        rules(2, 2);
+        join("pool[1:2]");
+        TestNode withData = restartWith("pool1", machine -> machine.holding(() -> UPLOADS));
+        cluster.await(
+                "its report",
+                () -> UPLOADS.equals(cluster.api().reportedVolumes().get(withData.id())));
+        withData.powerOff();
+        running.start();
+        awaitLater("pool1 is dead, and stays: it holds volume uploads");
+        awaitLabelled("pool3");
+
+        // Two of four nodes are down now, which would halt the controller if pool1 counted.
+        cluster.hosts().nodes().node("pool2").powerOff();
+        awaitLater("removes pool2: dead");
+        cluster.await("a fourth boot", () -> guests.boots().size() == 4);
+        awaitLabelled("pool2");
+
+        cluster.api().removeNode("pool3", true);
+        awaitLater("pool3 is dead, and stays: it is no longer a node");
+        awaitLabelled("pool4");
+        assertThat(guests.names()).containsExactly("pool1", "pool2", "pool3", "pool4");
+    }
+
+    private void awaitLabelled(String name) {
+        cluster.await(
+                name + " serves",
+                () ->
+                        cluster.nodes().stream()
+                                .anyMatch(node ->
+                                        node.hostname().equals(name)
+                                                && node.ready()
+                                                && node.spec().has("Labels", "tier")));
     }
 }

@@ -232,6 +232,7 @@ public final class Agent implements AutoCloseable {
                 case Message.LogUnsubscribe(var number) -> logs.unsubscribe(number);
                 case Message.FileReply reply -> requests.received(reply);
                 case Message.VolumeClaims reply -> claims.received(reply);
+                case Message.ListVolumes request -> claims.answer(request);
                 case Message.ClaimsChanged _ -> claims.changed();
                 case Message.Removed(var text) -> removed(text);
                 case Message.Refusal refusal -> {

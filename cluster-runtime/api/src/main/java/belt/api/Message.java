@@ -899,6 +899,12 @@ public sealed interface Message {
     /// ↓ A claim that concerns this node has changed: send a {@link VolumeReport}.
     record ClaimsChanged() implements Message {}
 
+    /// ↓ Asks what is on the node's disk now. A node that cannot tell does not answer.
+    record ListVolumes(long number) implements Message {}
+
+    /// ↑ Answers {@link ListVolumes}.
+    record VolumeList(long number, NodeVolumes volumes) implements Message {}
+
     // ---- backups ----
 
     /// ↑ Asks for the plan of a backup task.

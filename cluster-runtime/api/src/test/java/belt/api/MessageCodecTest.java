@@ -108,6 +108,8 @@ class MessageCodecTest {
                         "VolumeReport",
                         "VolumeClaims",
                         "ClaimsChanged",
+                        "ListVolumes",
+                        "VolumeList",
                         "BackupCall",
                         "BackupReply");
     }

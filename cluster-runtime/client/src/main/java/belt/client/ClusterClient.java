@@ -193,14 +193,37 @@ public final class ClusterClient implements AutoCloseable {
     /// Continues a cluster on this node, as its only manager.
     ///
     /// @param backup what {@link #backup()} returned
+    /// @param trial whether to suspend its jobs and its autoscaler
     /// @return the node's id
-    public String restore(byte[] backup) {
+    public String restore(byte[] backup, boolean trial) {
         try {
             return String.valueOf(
-                    JsonObject.parseAny(wire.ask("POST", "/belt/v1/restore", backup).body()));
+                    JsonObject.parseAny(
+                            (trial
+                                            ? sinceLater(() ->
+                                                    wire.ask("POST", "/belt/v1/trial", backup))
+                                            : wire.ask("POST", "/belt/v1/restore", backup))
+                                    .body()));
         } catch (IOException e) {
             throw notUnderstood(e);
         }
+    }
+
+    /// Empty unless the cluster is a trial restore.
+    public Optional<TrialRestore> findTrial() {
+        try {
+            JsonObject trial = object(get("/belt/v1/trial"));
+            return trial.flag("Active")
+                    ? Optional.of(new TrialRestore(trial.texts("Suspended")))
+                    : Optional.empty();
+        } catch (BeltException.NotFound _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Resumes what a trial restore has suspended.
+    public void endTrial() {
+        wire.ask("DELETE", "/belt/v1/trial", NOTHING);
     }
 
     /// What the node knows about the cluster's networks in its kernel.
@@ -628,6 +651,11 @@ public final class ClusterClient implements AutoCloseable {
                 output);
     }
 
+    /// Removes a name of an image on this manager only.
+    public void untagImage(String name) {
+        sinceLater(() -> wire.ask("DELETE", "/belt/v1/images/tag?image=" + word(name), NOTHING));
+    }
+
     private String imageWork(String request, Upload body, String headers, Consumer<String> output) {
         var last = new AtomicReference<>(JsonObject.empty());
         wire.upload(
@@ -750,8 +778,17 @@ public final class ClusterClient implements AutoCloseable {
 
     /// What each node last reported, by node id. Nothing is known about a node that is missing here.
     public Map<String, NodeVolumes> reportedVolumes() {
+        return volumesByNode("/belt/v1/node-volumes");
+    }
+
+    /// What these nodes have now, by node id. The leader asks them, and omits those that do not answer.
+    public Map<String, NodeVolumes> surveyVolumes(List<String> nodeIds) {
+        return volumesByNode("/belt/v1/node-volumes/live?node=" + String.join("&node=", nodeIds));
+    }
+
+    private Map<String, NodeVolumes> volumesByNode(String path) {
         try {
-            return list("/belt/v1/node-volumes").stream()
+            return list(path).stream()
                     .collect(
                             Collectors.toMap(
                                     each -> each.text("NodeID"), VolumeDocuments::volumes));

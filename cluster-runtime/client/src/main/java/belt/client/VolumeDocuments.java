@@ -38,7 +38,8 @@ final class VolumeDocuments {
                                         identity(each),
                                         each.flag("Superseded")))
                         .toList(),
-                report.texts("Retained"));
+                report.texts("Retained"),
+                report.texts("Paths"));
     }
 
     static JsonObject of(ClaimChange change) {

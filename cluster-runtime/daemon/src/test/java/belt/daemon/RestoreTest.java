@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.api.Message;
+import belt.client.ClusterClient;
+import belt.client.JsonObject;
+import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.daemon.membership.LocalState;
 import belt.daemon.testkit.Await;
@@ -14,6 +17,9 @@ import belt.daemon.testkit.TestNode;
 import belt.model.Cluster;
 import belt.model.NodeId;
 import belt.model.Role;
+import belt.store.View;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +38,7 @@ class RestoreTest {
         one.stop();
 
         TestNode three = cluster.add();
-        three.api().restore(backup);
+        three.api().restore(backup, false);
 
         assertThat(three.membership().identity().get().clusterId()).isEqualTo(before.id().value());
         assertThat(known(three, one.id()).role()).isEqualTo(Role.WORKER);
@@ -50,7 +56,7 @@ class RestoreTest {
 
     @Test
     void damagedBackupsAndMembersAreLeftAlone() {
-        assertThatThrownBy(() -> one.membership().restore(new byte[] {1, 2, 3}))
+        assertThatThrownBy(() -> one.membership().restore(new byte[] {1, 2, 3}, false))
                 .isInstanceOf(BeltException.class);
         assertThat(one.membership().state()).isEqualTo(LocalState.INACTIVE);
 
@@ -59,5 +65,57 @@ class RestoreTest {
         assertThatThrownBy(one::init).hasMessageContaining("already part of a swarm");
         assertThat(one.id()).isEqualTo(id);
         assertThat(one.manager().raft().isLeader()).isTrue();
+    }
+
+    @Test
+    void aTrialRunsRestoredJobsAndTheAutoscalerOnlyWhenAsked() {
+        one.init();
+        one.api().changeNode(one.id(), spec -> spec.put("pause", "Availability"));
+        for (String job : List.of("migrate", "report")) {
+            one.api().createService(spec(job, "ReplicatedJob"));
+        }
+        one.api().createService(spec("belt-autoscale", "Replicated"));
+        one.api().createService(spec("web", "Replicated"));
+        TestNode trial = cluster.add();
+        trial.api().restore(one.api().backup(), true);
+        ClusterClient api = trial.api();
+
+        api.changeService("report", spec -> spec.put(1, "TaskTemplate", "ForceUpdate"));
+        Await.until(
+                "the service and the forced run start",
+                () -> withTasks(api).containsAll(List.of("web", "report")));
+        assertThat(withTasks(api)).containsExactlyInAnyOrder("web", "report");
+        assertThat(api.findTrial().orElseThrow().suspended())
+                .containsExactly("belt-autoscale", "migrate");
+        assertThat(one.api().findTrial()).isEmpty();
+
+        String incarnation = incarnation(trial);
+        api.endTrial();
+        Await.until("all have tasks", () -> withTasks(api).size() == 4);
+        assertThat(api.findTrial()).isEmpty();
+        assertThat(incarnation(trial)).isEqualTo(incarnation);
+
+        TestNode recovered = cluster.add();
+        recovered.api().restore(api.backup(), false);
+        assertThat(recovered.api().findTrial()).isEmpty();
+        assertThat(incarnation(recovered)).isNotEqualTo(incarnation);
+    }
+
+    private static String incarnation(TestNode node) {
+        return node.manager().store().read(View::restore).orElseThrow().incarnation();
+    }
+
+    private static JsonObject spec(String name, String mode) {
+        return JsonObject.empty()
+                .put(name, "Name")
+                .put("hello", "TaskTemplate", "ContainerSpec", "Image")
+                .put(JsonObject.empty(), "Mode", mode);
+    }
+
+    private static List<String> withTasks(ClusterClient api) {
+        return api.services().stream()
+                .filter(each -> !api.tasks(Map.of("service", List.of(each.id()))).isEmpty())
+                .map(ServiceSummary::name)
+                .toList();
     }
 }

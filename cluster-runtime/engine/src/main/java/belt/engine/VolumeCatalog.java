@@ -59,6 +59,28 @@ public final class VolumeCatalog {
         return names;
     }
 
+    /// What the containers mount, including the stopped ones.
+    ///
+    /// @param writableBinds paths on the node
+    /// @param taskVolumes the names of the volumes that belong to tasks
+    public record Mounts(Set<String> writableBinds, Set<String> taskVolumes) {}
+
+    public Mounts mounts() throws InterruptedException {
+        var binds = new HashSet<String>();
+        var taskVolumes = new HashSet<String>();
+        for (JsonNode container : get("/containers/json?all=1")) {
+            for (JsonNode mount : container.path("Mounts")) {
+                if (mount.path("Type").asText().equals("bind") && mount.path("RW").asBoolean()) {
+                    binds.add(mount.path("Source").asText());
+                } else if (mount.has("Name")
+                        && container.path("Labels").has("com.docker.swarm.task.id")) {
+                    taskVolumes.add(mount.path("Name").asText());
+                }
+            }
+        }
+        return new Mounts(binds, taskVolumes);
+    }
+
     /// Removes a volume, and the stopped task containers that refer to it.
     ///
     /// @throws BeltException.Conflict if another container refers to it

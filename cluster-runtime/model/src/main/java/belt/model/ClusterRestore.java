@@ -1,5 +1,8 @@
 package belt.model;
 
+import belt.core.RandomId;
+import belt.core.group.GroupLabels;
+import java.util.Collection;
 import java.util.List;
 
 /// Records that the cluster was restored from a backup. A restored cluster has the id and the volume identities of the original, which may
@@ -20,5 +23,34 @@ public record ClusterRestore(String incarnation, boolean trial, List<JobRun> res
 
     public ClusterRestore {
         restoredRuns = List.copyOf(restoredRuns);
+    }
+
+    /// The record of a restore of a backup that contains these services.
+    public static ClusterRestore of(Collection<Service> services, boolean trial) {
+        return new ClusterRestore(
+                RandomId.next(),
+                trial,
+                services.stream()
+                        .filter(each -> trial && each.spec().mode().isJob())
+                        .map(job -> new JobRun(job.id(), job.jobIteration()))
+                        .toList());
+    }
+
+    /// This record after the trial has ended.
+    public ClusterRestore resumed() {
+        return new ClusterRestore(incarnation, false, List.of());
+    }
+
+    /// Whether the service gets no tasks. A run of a job that the operator starts after the restore is not suspended.
+    public boolean suspendsTasks(Service service) {
+        return trial
+                && (service.spec().name().equals(GroupLabels.SERVICE)
+                        || restoredRuns.contains(new JobRun(service.id(), service.jobIteration())));
+    }
+
+    /// Whether the service has a schedule that starts no runs. Jobs created after the restore follow their schedules.
+    public boolean suspendsSchedule(Service service) {
+        return restoredRuns.stream().anyMatch(run -> run.service().equals(service.id()))
+                && service.spec().schedule().isPresent();
     }
 }

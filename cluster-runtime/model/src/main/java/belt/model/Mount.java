@@ -32,6 +32,20 @@ public record Mount(
     private static final Pattern NOT_ON_DISK =
             Pattern.compile("nfs4?|cifs|smb3|ceph|(fuse\\.)?glusterfs|lustre|tmpfs");
 
+    private static final Pattern SYSTEM_PATH =
+            Pattern.compile(
+                    "/|.*\\.sock|/etc/(localtime|timezone|hostname)|/var/lib/docker(/volumes|/containers)?/?|/var/log/?|/(dev|proc|sys|run|var/run|lib/modules)(/.*)?");
+
+    /// Whether containers bind this path to access their node rather than to store data.
+    public static boolean isSystemPath(String path) {
+        return SYSTEM_PATH.matcher(path).matches();
+    }
+
+    /// Whether a container can leave data on its node through this mount.
+    public boolean mayHoldData() {
+        return isNamedVolume() || (type.equals("bind") && !readOnly && !isSystemPath(source));
+    }
+
     public boolean isNamedVolume() {
         return type.equals("volume") && !source.isEmpty();
     }

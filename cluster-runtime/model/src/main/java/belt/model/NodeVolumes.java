@@ -1,5 +1,6 @@
 package belt.model;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -8,7 +9,8 @@ import java.util.Optional;
 /// @param volumes sorted by name
 /// @param retained the names of the volumes of which the node keeps a copy that a move or restore
 /// has replaced, sorted
-public record NodeVolumes(List<LocalVolume> volumes, List<String> retained) {
+/// @param paths other data that containers have written: writable bind mounts, and anonymous volumes that belong to no task; sorted
+public record NodeVolumes(List<LocalVolume> volumes, List<String> retained, List<String> paths) {
     /// Stored under the node's id.
     public static final ResourceType<NodeVolumes> KIND =
             new ResourceType<>("node-volumes", NodeVolumes.class);
@@ -18,6 +20,22 @@ public record NodeVolumes(List<LocalVolume> volumes, List<String> retained) {
     public NodeVolumes {
         volumes = List.copyOf(volumes);
         retained = List.copyOf(retained);
+        paths = List.copyOf(paths);
+    }
+
+    public NodeVolumes(List<LocalVolume> volumes, List<String> retained) {
+        this(volumes, retained, List.of());
+    }
+
+    /// Describes each piece of data that would be lost with the node.
+    public List<String> describeData() {
+        var data = new ArrayList<String>();
+        volumes.stream()
+                .filter(each -> !each.empty())
+                .forEach(each -> data.add("volume " + each.name()));
+        retained.forEach(name -> data.add("a retained copy of volume " + name));
+        paths.forEach(path -> data.add("data in " + path));
+        return data;
     }
 
     public Optional<LocalVolume> find(String name) {

@@ -2,6 +2,7 @@ package belt.store;
 
 import belt.model.AttachedContainer;
 import belt.model.Cluster;
+import belt.model.ClusterRestore;
 import belt.model.FileKind;
 import belt.model.JoinTicket;
 import belt.model.LocalVolume;
@@ -121,6 +122,11 @@ public interface View {
     /// The payload of a resource.
     default <T extends Record> Optional<T> find(ResourceType<T> kind, String name) {
         return resource(kind, name).map(kind::decode);
+    }
+
+    /// Empty unless the cluster was restored from a backup.
+    default Optional<ClusterRestore> restore() {
+        return find(ClusterRestore.KIND, ClusterRestore.NAME);
     }
 
     /// Whether the state contains a resource or a volume identity.

@@ -33,8 +33,13 @@ public record ApiChanges(ClusterClient client, Access access) {
     }
 
     /// As {@link ClusterClient#restore}.
-    public String restore(byte[] backup) {
-        return changing("continue a cluster from a backup").restore(backup);
+    public String restore(byte[] backup, boolean trial) {
+        return changing("continue a cluster from a backup").restore(backup, trial);
+    }
+
+    /// As {@link ClusterClient#endTrial}.
+    public void endTrial() {
+        changing("resume a trial restore").endTrial();
     }
 
     /// As {@link ClusterClient#join}.
@@ -158,6 +163,11 @@ public record ApiChanges(ClusterClient client, Access access) {
     /// As {@link ClusterClient#pullImage}.
     public String pullImage(String image, Secret login, Consumer<String> output) {
         return changing("pull image " + image).pullImage(image, login, output);
+    }
+
+    /// As {@link ClusterClient#untagImage}.
+    public void untagImage(String name) {
+        changing("remove image " + name).untagImage(name);
     }
 
     /// As {@link ClusterClient#tagImage}.

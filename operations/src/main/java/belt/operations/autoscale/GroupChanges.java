@@ -1,5 +1,6 @@
 package belt.operations.autoscale;
 
+import belt.client.ClaimSummary;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
@@ -68,9 +69,12 @@ final class GroupChanges {
     private final ClusterContext context;
     private final Progress progress;
     private final Apis apis;
+    private final Set<String> vanished;
     private boolean paid;
 
-    GroupChanges(ClusterContext context, Progress progress) {
+    /// @param vanished the ids of the machines that their providers no longer have
+    GroupChanges(ClusterContext context, Progress progress, Set<String> vanished) {
+        this.vanished = vanished;
         this.context = context;
         this.progress = progress;
         this.apis = Apis.of(context);
@@ -194,7 +198,9 @@ final class GroupChanges {
             CreatePlan plan = creations.plan(order, provider);
             NodeBundles.of(context.environment()).requireFit(plan);
             undoingFailures(
-                    group, () -> finish(creations.make(order, provider, plan, List.of()), join));
+                    group,
+                    List.of(),
+                    () -> finish(creations.make(order, provider, plan, List.of()), join));
         }
         label(group, wanted);
         loadHello(wanted);
@@ -239,8 +245,15 @@ final class GroupChanges {
 
     void resume(Group group) throws InterruptedException {
         for (Creation creation : open(group)) {
+            // A machine may have joined, got data and lost its node record in the meantime.
+            List<String> withClaims =
+                    apis.manager().client().claims().stream()
+                            .map(ClaimSummary::hostname)
+                            .filter(creation.request().names()::contains)
+                            .toList();
             undoingFailures(
                     group,
+                    withClaims,
                     () ->
                             finish(
                                     creations().resume(creation),
@@ -263,14 +276,17 @@ final class GroupChanges {
     }
 
     /// Nobody will come to look at a machine that has not joined, so it is not left to cost money.
-    private void undoingFailures(Group group, Work work) throws InterruptedException {
+    private void undoingFailures(Group group, List<String> spared, Work work)
+            throws InterruptedException {
         try {
             work.run();
         } catch (BeltException e) {
             for (Creation creation : open(group)) {
                 Set<String> joined =
-                        nodes(creation.request().names()).stream()
-                                .map(NodeSummary::hostname)
+                        Stream.concat(
+                                        spared.stream(),
+                                        nodes(creation.request().names()).stream()
+                                                .map(NodeSummary::hostname))
                                 .collect(Collectors.toSet());
                 new JoinFinish(context, progress, JoinRole.WORKER).revoke(creation.tokens());
                 paid |= !creations().rollback(creation, joined).isEmpty();
@@ -312,6 +328,13 @@ final class GroupChanges {
     private void remove(List<String> names) throws InterruptedException {
         List<NodeSummary> marked = nodes(names);
         var going = new ArrayList<>(names);
+        // A machine whose node was removed since the decision cannot be asked.
+        Set<String> withNode =
+                marked.stream().map(NodeSummary::hostname).collect(Collectors.toSet());
+        machines(names).stream()
+                .filter(machine ->
+                        !withNode.contains(machine.name()) && !vanished.contains(machine.id()))
+                .forEach(machine -> going.remove(machine.name()));
         try {
             List<NodeSummary> staying = empty(marked);
             keep(staying);
@@ -331,40 +354,56 @@ final class GroupChanges {
 
     /// Moves the tasks away: those of one node at a time.
     ///
-    /// @return those that must stay after all: they have come back, or got data since the decision
+    /// @return those that must stay after all: they have come back, or have data, which a task may write as late as its shutdown
     private List<NodeSummary> empty(List<NodeSummary> nodes) throws InterruptedException {
-        Map<Boolean, List<NodeSummary>> byReturn =
-                nodes.stream()
-                        .collect(
-                                Collectors.partitioningBy(node ->
-                                        node.ready()
-                                                && node.spec()
-                                                        .text("Labels", NodeLabels.RETIRING)
-                                                        .equals(DEAD)));
-        List<NodeSummary> going = byReturn.getOrDefault(false, List.of());
         var room = new Room(apis.manager().client(), nodes);
-        room.read(going);
-        var staying = new ArrayList<>(byReturn.getOrDefault(true, List.of()));
+        List<NodeSummary> going = removable(nodes, room);
         for (NodeSummary node : going) {
-            if (node.role().equals("manager") || room.findData(node).isPresent()) {
-                staying.add(node);
-            } else if (node.ready() && !room.isEmpty(node)) {
+            if (node.ready() && !room.isEmpty(node)) {
                 new Evacuation(context, apis).drain(List.of(node));
             }
         }
         // what global services run there gets its time to end
         for (List<NodeSummary> some :
                 going.stream()
-                        .filter(node ->
-                                node.ready()
-                                        && !staying.contains(node)
-                                        && room.isEmpty(node)
-                                        && !room.isUnused(node))
+                        .filter(node -> node.ready() && room.isEmpty(node) && !room.isUnused(node))
                         .gather(Gatherers.windowFixed(MAX_DRAINED))
                         .toList()) {
             new Evacuation(context, apis).drain(some);
         }
-        return staying;
+        Set<String> wereUp =
+                going.stream()
+                        .filter(NodeSummary::ready)
+                        .map(NodeSummary::id)
+                        .collect(Collectors.toSet());
+        // The last report of a node that failed during its drain may be out of date.
+        List<NodeSummary> drained =
+                nodes(going.stream().map(NodeSummary::hostname).toList()).stream()
+                        .filter(node -> node.ready() || !wereUp.contains(node.id()))
+                        .toList();
+        Set<String> confirmed =
+                removable(drained, new Room(apis.manager().client(), drained)).stream()
+                        .map(NodeSummary::id)
+                        .collect(Collectors.toSet());
+        return nodes.stream().filter(node -> !confirmed.contains(node.id())).toList();
+    }
+
+    /// Asks the nodes what they hold.
+    private List<NodeSummary> removable(List<NodeSummary> nodes, Room room)
+            throws InterruptedException {
+        Map<String, Machine> existing =
+                machines(nodes.stream().map(NodeSummary::hostname).toList()).stream()
+                        .filter(machine -> !vanished.contains(machine.id()))
+                        .collect(Collectors.toMap(Machine::name, machine -> machine));
+        room.read(nodes);
+        var guard = new DataGuard(apis.manager().client(), room);
+        guard.ask(nodes);
+        return nodes.stream()
+                .filter(node ->
+                        !node.ready()
+                                || !node.spec().text("Labels", NodeLabels.RETIRING).equals(DEAD))
+                .filter(node -> guard.findReason(node, existing.get(node.hostname())).isEmpty())
+                .toList();
     }
 
     private void keep(List<NodeSummary> nodes) throws InterruptedException {

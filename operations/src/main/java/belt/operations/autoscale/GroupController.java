@@ -91,7 +91,7 @@ public final class GroupController {
         try (var _ = ClusterLock.takeToPlan(context, "cluster autoscale")) {
             Optional<Group> interrupted = findInterrupted();
             if (interrupted.isPresent()) {
-                var changes = new GroupChanges(context, progress);
+                var changes = new GroupChanges(context, progress, survey.vanished());
                 board.begin(interrupted.get(), "continues to add machines");
                 attempt(
                         interrupted.get(),
@@ -112,7 +112,9 @@ public final class GroupController {
     private Optional<Group> findInterrupted() throws InterruptedException {
         List<Group> open =
                 board.read().groups().stream()
-                        .filter(new GroupChanges(context, progress)::hasOpenCreations)
+                        .filter(
+                                new GroupChanges(context, progress, survey.vanished())
+                                        ::hasOpenCreations)
                         .toList();
         resumed = open.isEmpty();
         return open.stream().filter(group -> !board.blocks(group, GroupStep.Kind.ADD)).findFirst();
@@ -127,7 +129,7 @@ public final class GroupController {
                                 rules,
                                 board.status(),
                                 thorough));
-        board.found(plan.held(), survey.futile());
+        board.found(plan.held(), survey.futile(), survey.keptDead());
         board.forgetFailuresBut(plan.steps());
         return plan;
     }
@@ -149,7 +151,7 @@ public final class GroupController {
                                 planned.reason())
                         : planned;
         board.begin(step);
-        var changes = new GroupChanges(context, progress);
+        var changes = new GroupChanges(context, progress, survey.vanished());
         attempt(step.group(), step.kind(), changes, () -> changes.run(step));
     }
 

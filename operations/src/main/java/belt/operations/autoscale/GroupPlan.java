@@ -14,12 +14,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// What the controller does about a situation, and what its guards keep it from. A pure function.
 ///
 /// @param steps in their order; each holds for the situation, so after one the controller looks again
 /// @param held by the pattern of a group, a sentence each
 public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
+    /// The reasons are stored in a label of the cluster.
+    private static final int MAX_REASONS = 20;
+
     static GroupPlan of(Situation now) {
         var steps = new ArrayList<GroupStep>();
         var held = new LinkedHashMap<String, List<String>>();
@@ -115,9 +120,18 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
             int counted = present.that(Member::counts).size();
             boolean lacks = group.min() - counted >= present.need().machines();
             int wanted = Math.max(group.min() - counted, present.need().machines());
-            int room = Math.max(0, group.max() - present.members().size());
+            int belowMax = group.max() - present.that(each -> !each.isDeadWithData()).size();
+            int room =
+                    Math.max(
+                            0,
+                            Math.min(
+                                    belowMax,
+                                    group.machines().names().size() - present.members().size()));
             if (room == 0 && (wanted > 0 || !present.need().services().isEmpty())) {
-                held.add("adds no machine: it has its max of " + group.max());
+                held.add(
+                        belowMax > 0
+                                ? "adds no machine: all names of its pattern are taken"
+                                : "adds no machine: it has its max of " + group.max());
             }
             int count = Math.min(wanted, room);
             int affordable = affordable(count);
@@ -182,6 +196,22 @@ public record GroupPlan(List<GroupStep> steps, Map<String, List<String>> held) {
                     present.that(each -> each.counts() && each.state() != Member.State.DEAD).size()
                             - present.group().min();
             if (surplus > 0 && present.need().services().isEmpty()) {
+                present
+                        .that(each ->
+                                each.state() == Member.State.IDLE && !each.keptFor().isEmpty())
+                        .stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Member::keptFor, TreeMap::new, Collectors.toList()))
+                        .entrySet()
+                        .stream()
+                        .limit(MAX_REASONS)
+                        .forEach(each ->
+                                held.add(
+                                        NameRanges.of(names(each.getValue()))
+                                                + " is not needed, and stays: "
+                                                + each.getKey()
+                                                + "; move or delete the data, or remove the machine with belt rm"));
                 step(
                         GroupStep.Kind.REMOVE_IDLE,
                         names(present.that(each -> each.mayGo(Member.State.IDLE))).stream()

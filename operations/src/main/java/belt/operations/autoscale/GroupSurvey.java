@@ -45,6 +45,11 @@ final class GroupSurvey {
     private final Map<String, Instant> downSince = new HashMap<>();
 
     private final Map<String, Instant> spareSince = new HashMap<>();
+
+    /// By node id: why a node without tasks of its own is not spare.
+    private final Map<String, String> keptIdle = new HashMap<>();
+
+    private Set<String> keptDead = Set.of();
     private Instant spareSought = Instant.EPOCH;
 
     private MachineOperations.Look machines =
@@ -68,6 +73,16 @@ final class GroupSurvey {
         return Set.copyOf(futile);
     }
 
+    /// {@link GroupStatus#keptDead} after the last look.
+    Set<String> keptDead() {
+        return keptDead;
+    }
+
+    /// The ids of the machines that their providers did not have in the last look.
+    Set<String> vanished() {
+        return machines.vanished();
+    }
+
     /// Makes the next look ask the providers.
     void forgetMachines() {
         listed = Instant.EPOCH;
@@ -79,13 +94,22 @@ final class GroupSurvey {
         Instant now = context.environment().clock().instant();
         List<NodeSummary> all = manager.nodes();
         Map<String, NodeSummary> nodes = MachineNodes.of(all);
-        List<NodeSummary> down = nodes.values().stream().filter(GroupSurvey::isLost).toList();
+        keptDead = status.keptDead();
+        List<NodeSummary> down =
+                nodes.values().stream()
+                        .filter(GroupSurvey::isLost)
+                        .filter(node -> !keptDead.contains(node.hostname()))
+                        .toList();
         list(nodes, thorough, now);
         Map<String, Machine> byName =
                 machines.machines().stream().collect(Collectors.toMap(Machine::name, each -> each));
         noteDown(down, nodes, now);
         boolean seeksSpare = thorough || !now.isBefore(spareSought.plus(rules.idle().dividedBy(4)));
         var room = new Room(manager, all);
+        var guard = new DataGuard(manager, room);
+        if (seeksSpare) {
+            keptIdle.clear();
+        }
         Set<String> waiting = new HashSet<>();
         Set<String> spare = new HashSet<>();
         futile.clear();
@@ -112,9 +136,15 @@ final class GroupSurvey {
                                         !node.manager() && byName.containsKey(node.hostname()))
                                 .toList();
                 room.read(candidates);
+                guard.ask(
+                        candidates.stream()
+                                .filter(node ->
+                                        !guard.hasReport(node)
+                                                || (thorough && spareSince.containsKey(node.id())))
+                                .toList());
                 // those that were spare before stay so, and of the others the last names go first
                 room.spare(
-                                candidates.reversed().stream()
+                                withoutData(candidates, byName, guard, room).reversed().stream()
                                         .sorted(
                                                 Comparator.comparing(
                                                         node -> !spareSince.containsKey(node.id())))
@@ -122,7 +152,7 @@ final class GroupSurvey {
                                 serving.size() - group.min())
                         .forEach(node -> spare.add(node.id()));
             }
-            var judge = new Judge(group, rules, room, spare, now);
+            var judge = new Judge(group, rules, guard, spare, now);
             groups.add(
                     new Situation.OfGroup(
                             group,
@@ -138,6 +168,11 @@ final class GroupSurvey {
             spareSince.keySet().retainAll(spare);
             spare.forEach(id -> spareSince.putIfAbsent(id, now));
         }
+        keptDead =
+                groups.stream()
+                        .flatMap(each -> each.that(Member::isDeadWithData).stream())
+                        .map(Member::name)
+                        .collect(Collectors.toSet());
         futile.retainAll(waiting);
         emptySince.keySet().retainAll(emptySeen);
         emptySeen.clear();
@@ -148,6 +183,21 @@ final class GroupSurvey {
                 down.stream().map(NodeSummary::hostname).toList(),
                 nodes.values().stream().noneMatch(node -> node.state().equals("unknown")),
                 status.at(now).replaced().size());
+    }
+
+    /// Also notes why the others stay.
+    private List<NodeSummary> withoutData(
+            List<NodeSummary> nodes, Map<String, Machine> byName, DataGuard guard, Room room) {
+        var free = new ArrayList<NodeSummary>();
+        for (NodeSummary node : nodes) {
+            Optional<String> reason = guard.findReason(node, byName.get(node.hostname()));
+            if (reason.isEmpty()) {
+                free.add(node);
+            } else if (room.isEmpty(node)) {
+                keptIdle.put(node.id(), reason.get());
+            }
+        }
+        return free;
     }
 
     private static Map<String, String> labels(NodeSummary node) {
@@ -165,12 +215,8 @@ final class GroupSurvey {
                 && !labels(node).containsKey(NodeLabels.RETIRING);
     }
 
-    private static boolean isDown(NodeSummary node) {
-        return node.state().equals("down") || node.state().equals("disconnected");
-    }
-
     private static boolean isLost(NodeSummary node) {
-        return isDown(node)
+        return DataGuard.isDown(node)
                 && node.availability().equals("active")
                 && !isInOperation(node)
                 && !labels(node).containsKey(NodeLabels.RETIRING);
@@ -181,7 +227,7 @@ final class GroupSurvey {
     private void list(Map<String, NodeSummary> nodes, boolean thorough, Instant now) {
         Set<String> states =
                 nodes.values().stream()
-                        .map(node -> node.id() + isDown(node))
+                        .map(node -> node.id() + DataGuard.isDown(node))
                         .collect(Collectors.toSet());
         Duration gap = Duration.ofSeconds(5).plusMillis(100L * machines.machines().size());
         Duration age = Duration.between(listed, now);
@@ -192,7 +238,7 @@ final class GroupSurvey {
                                         changed
                                                 ? 1
                                                 : nodes.values().stream()
-                                                                .anyMatch(GroupSurvey::isDown)
+                                                                .anyMatch(DataGuard::isDown)
                                                         ? 6
                                                         : 120))
                         >= 0) {
@@ -207,7 +253,7 @@ final class GroupSurvey {
         Set<String> down =
                 Stream.concat(
                                 nodes.values().stream()
-                                        .filter(GroupSurvey::isDown)
+                                        .filter(DataGuard::isDown)
                                         .map(NodeSummary::id),
                                 machines.machines().stream()
                                         .filter(machine -> !nodes.containsKey(machine.name()))
@@ -260,7 +306,13 @@ final class GroupSurvey {
                 fresh,
                 Math.min(
                         serving.isEmpty() ? 1 : Integer.MAX_VALUE,
-                        Math.max(0, group.max() - taken.size())),
+                        Math.max(
+                                0,
+                                group.max()
+                                        - (int)
+                                                taken.stream()
+                                                        .filter(name -> !keptDead.contains(name))
+                                                        .count())),
                 hopeful);
     }
 
@@ -281,14 +333,14 @@ final class GroupSurvey {
     private final class Judge {
         private final Group group;
         private final GroupRules rules;
-        private final Room room;
+        private final DataGuard guard;
         private final Set<String> spare;
         private final Instant now;
 
-        Judge(Group group, GroupRules rules, Room room, Set<String> spare, Instant now) {
+        Judge(Group group, GroupRules rules, DataGuard guard, Set<String> spare, Instant now) {
             this.group = group;
             this.rules = rules;
-            this.room = room;
+            this.guard = guard;
             this.spare = spare;
             this.now = now;
         }
@@ -301,15 +353,19 @@ final class GroupSurvey {
                 return new Member(
                         name,
                         "",
-                        ours && lasts(downSince, only.id(), gone ? SETTLING : rules.down())
+                        ours
+                                        && ((!gone && keptDead.contains(name))
+                                                || lasts(
+                                                        downSince,
+                                                        only.id(),
+                                                        gone ? SETTLING : rules.down()))
                                 ? Member.State.DEAD
                                 : Member.State.SERVING,
-                        "");
+                        gone ? "" : guard.reasonWithoutNode(name));
             }
             String kept =
-                    node.role().equals("manager")
-                            ? "it is a manager"
-                            : room.findData(node).map(data -> "it holds " + data).orElse("");
+                    guard.findReason(node, gone ? null : machine)
+                            .orElse(node.ready() ? keptIdle.getOrDefault(node.id(), "") : "");
             return new Member(
                     name,
                     node.id(),
@@ -331,13 +387,16 @@ final class GroupSurvey {
                 return Member.State.SET_ASIDE;
             }
             if (lasts(downSince, node.id(), rules.down())
+                    || (!node.ready() && keptDead.contains(node.hostname()))
                     || stopped && lasts(downSince, node.id(), SETTLING)) {
                 return Member.State.DEAD;
             }
             if (!isLabelled(group, node)) {
                 return Member.State.UNLABELLED;
             }
-            return spare.contains(node.id()) && lasts(spareSince, node.id(), rules.idle())
+            return (node.ready() && keptIdle.containsKey(node.id()))
+                            || (spare.contains(node.id())
+                                    && lasts(spareSince, node.id(), rules.idle()))
                     ? Member.State.IDLE
                     : Member.State.SERVING;
         }

@@ -5,6 +5,8 @@ package belt.operations.autoscale;
 /// @param nodeId empty if it is no node
 /// @param keptFor why it is never removed; empty if it may be
 record Member(String name, String nodeId, State state, String keptFor) {
+    static final String MANAGER = "it is a manager";
+
     enum State {
         /// Works, or is expected back.
         SERVING,
@@ -28,5 +30,10 @@ record Member(String name, String nodeId, State state, String keptFor) {
         return state != State.SET_ASIDE
                 && state != State.RETIRING
                 && (state != State.DEAD || keptFor.isEmpty());
+    }
+
+    /// Whether it is dead and stays only because of its data. It then counts neither for `max` nor for a halt, so that the group still heals.
+    boolean isDeadWithData() {
+        return state == State.DEAD && !keptFor.isEmpty() && !keptFor.equals(MANAGER);
     }
 }

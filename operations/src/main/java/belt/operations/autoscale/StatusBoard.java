@@ -92,7 +92,8 @@ final class StatusBoard {
     }
 
     /// Reports what the guards hold back.
-    synchronized void found(Map<String, List<String>> guards, Set<String> futile)
+    synchronized void found(
+            Map<String, List<String>> guards, Set<String> futile, Set<String> keptDead)
             throws InterruptedException {
         var held = new TreeMap<String, List<String>>();
         guards.forEach((group, lines) ->
@@ -112,11 +113,12 @@ final class StatusBoard {
                                 .toList()));
         if (status.doing().isEmpty()
                 && held.equals(status.held())
-                && futile.equals(status.futile())) {
+                && futile.equals(status.futile())
+                && keptDead.equals(status.keptDead())) {
             return;
         }
         Map<String, List<String>> before = status.held();
-        change(present -> present.found(held, futile).doing(Map.of()), Map.of());
+        change(present -> present.found(held, futile, keptDead).doing(Map.of()), Map.of());
         for (Map.Entry<String, List<String>> group : held.entrySet()) {
             for (String line : group.getValue()) {
                 if (!before.getOrDefault(group.getKey(), List.of()).contains(line)) {

@@ -5,9 +5,11 @@ import belt.client.NodeInfo;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.core.group.GroupLabels;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.cluster.NodeLabels;
 import belt.operations.cluster.StoppedMachines;
 import belt.operations.invocation.Invocation;
 import belt.operations.invocation.Risk;
@@ -23,7 +25,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -81,8 +85,9 @@ public final class ClusterBackup {
     /// Checks whether a machine may continue a cluster, and asks if managers of the cluster in use still work: belt would
     /// take both for one.
     ///
+    /// @return whether such a manager answered
     /// @throws BeltException.Conflict if the machine is in a cluster
-    public void checkRestore(Machine machine) throws InterruptedException {
+    public boolean checkRestore(Machine machine) throws InterruptedException {
         Apis apis = Apis.of(context);
         NodeInfo node = apis.of(machine).node();
         if (node.member()) {
@@ -110,6 +115,7 @@ public final class ClusterBackup {
                                         + " would then be two clusters, and a command might change either;"
                                         + " use a machine in a cluster of its own (belt cluster new)",
                                 Risk.DATA_LOSS));
+        return rival.isPresent();
     }
 
     /// A machine that runs and is silent may be a slow manager, or a locked one.
@@ -140,14 +146,34 @@ public final class ClusterBackup {
 
     /// Lets a machine that is in no cluster continue one as its only manager.
     ///
+    /// @param trial whether to suspend its jobs and its autoscaler; a backup from another folder is always restored that way
     /// @return the node's id
-    public String restore(BackupFile backup, Machine machine) throws InterruptedException {
+    public String restore(BackupFile backup, Machine machine, boolean trial)
+            throws InterruptedException {
         Apis apis = Apis.of(context);
         ClusterClient client = apis.of(machine);
-        byte[] state = backup.state(new BackupPassphrase(context).of(backup));
+        Secret passphrase = new BackupPassphrase(context).of(backup);
+        byte[] state = backup.state(passphrase);
+        boolean ownFolder =
+                backup.folder(passphrase)
+                        .map(packed -> MirroredFolder.unpack(packed).hasCaOf(context.cluster()))
+                        .orElse(true);
         new ManagerRules(context).addFirst(machine);
-        String id = apis.changes(client).restore(state);
+        String id = apis.changes(client).restore(state, trial || !ownFolder);
         takeOverRecords(apis.changes(client), id);
+        client.findTrial()
+                .ifPresentOrElse(
+                        found -> context.out().warn(found.warning()),
+                        () ->
+                                context.out()
+                                        .say(
+                                                "jobs and volume backups continue on their schedules"));
+        if (client.findService(GroupLabels.SERVICE).isPresent()) {
+            context.out()
+                    .warn(
+                            "the autoscaler cannot run until belt up installs it on "
+                                    + machine.name());
+        }
         if (client.cluster().flag("Spec", "EncryptionConfig", "AutoLockManagers")) {
             context.out()
                     .warn(
@@ -168,7 +194,12 @@ public final class ClusterBackup {
                         .collect(Collectors.toSet());
         for (NodeSummary former : nodes) {
             if (own.contains(former.hostname()) && !former.id().equals(id) && !former.ready()) {
-                changes.changeNode(id, spec -> spec.put(former.spec().textMap("Labels"), "Labels"));
+                // These describe the state of the former machine, not its place in the cluster.
+                var stale = new HashSet<>(NodeLabels.OF_OPERATIONS);
+                stale.addAll(List.of(GroupLabels.PROGRAM, NodeLabels.RETIRING));
+                Map<String, String> labels =
+                        NodeLabels.without(former.spec().textMap("Labels"), stale);
+                changes.changeNode(id, spec -> spec.put(labels, "Labels"));
                 changes.removeNode(former.id(), true);
             }
         }

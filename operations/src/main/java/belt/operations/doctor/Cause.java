@@ -128,7 +128,11 @@ public enum Cause implements ProblemCode {
     TASK_SILENT("task-silent", "a task does not answer", "belt service ps SERVICE"),
     TASK_REFUSES(
             "task-refuses", "a task does not listen on the service's port", "belt logs SERVICE"),
-    NO_TARGET("no-target", "nothing in the cluster has this name or port", "belt service ls");
+    NO_TARGET("no-target", "nothing in the cluster has this name or port", "belt service ls"),
+    TRIAL_RESTORE(
+            "trial-restore",
+            "jobs and backups are suspended after a trial restore",
+            "belt cluster resume --plan");
 
     /// Sets the rules at the cluster's provider, if that has a firewall.
     static final String FIREWALL = "belt firewall apply";

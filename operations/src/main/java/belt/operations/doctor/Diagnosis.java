@@ -1,5 +1,6 @@
 package belt.operations.doctor;
 
+import belt.client.TrialRestore;
 import belt.operations.invocation.Risks;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -105,5 +106,14 @@ public record Diagnosis(
 
     public boolean healthy() {
         return findings.isEmpty();
+    }
+
+    /// This diagnosis with the finding that the cluster is a trial restore.
+    ///
+    /// @param manager the node that reported it
+    public Diagnosis withTrial(TrialRestore trial, String manager) {
+        var all = new ArrayList<>(findings);
+        all.add(Finding.of(Cause.TRIAL_RESTORE, List.of(manager), trial.warning()));
+        return new Diagnosis(nodes, paths, all, unknown, deadPorts);
     }
 }

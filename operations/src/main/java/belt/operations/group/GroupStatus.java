@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param held what its guards keep it from, by the pattern of a group
 /// @param replaced when it removed dead machines
 /// @param futile groups and specs of tasks for which an empty machine had no room
+/// @param keptDead the names of the dead machines that stay because of their data
 /// @param failures by the pattern of a group, a blank and the kind of step
 public record GroupStatus(
         Instant seen,
@@ -30,9 +31,11 @@ public record GroupStatus(
         Map<String, List<String>> held,
         List<Instant> replaced,
         Set<String> futile,
+        Set<String> keptDead,
         Map<String, Failure> failures) {
     public static final GroupStatus NONE =
-            new GroupStatus(Instant.EPOCH, Map.of(), Map.of(), List.of(), Set.of(), Map.of());
+            new GroupStatus(
+                    Instant.EPOCH, Map.of(), Map.of(), List.of(), Set.of(), Set.of(), Map.of());
 
     /// It writes at least so often.
     public static final Duration BEAT = Duration.ofSeconds(30);
@@ -104,6 +107,7 @@ public record GroupStatus(
                         .map(each -> Instant.ofEpochSecond(Long.parseLong(each)))
                         .toList(),
                 Set.copyOf(json.texts("futile")),
+                Set.copyOf(json.texts("keptDead")),
                 failures);
     }
 
@@ -119,7 +123,8 @@ public record GroupStatus(
                                         .map(each -> Long.toString(each.getEpochSecond()))
                                         .toList(),
                                 "replaced")
-                        .put(futile.stream().sorted().toList(), "futile");
+                        .put(futile.stream().sorted().toList(), "futile")
+                        .put(keptDead.stream().sorted().toList(), "keptDead");
         new TreeMap<>(failures)
                 .forEach((key, each) ->
                         json.put(
@@ -152,15 +157,17 @@ public record GroupStatus(
                         .filter(each -> each.plus(Duration.ofHours(1)).isAfter(now))
                         .toList(),
                 futile,
+                keptDead,
                 failures);
     }
 
     public GroupStatus doing(Map<String, String> step) {
-        return new GroupStatus(seen, step, held, replaced, futile, failures);
+        return new GroupStatus(seen, step, held, replaced, futile, keptDead, failures);
     }
 
-    public GroupStatus found(Map<String, List<String>> guards, Set<String> useless) {
-        return new GroupStatus(seen, doing, guards, replaced, useless, failures);
+    public GroupStatus found(
+            Map<String, List<String>> guards, Set<String> useless, Set<String> dead) {
+        return new GroupStatus(seen, doing, guards, replaced, useless, dead, failures);
     }
 
     public GroupStatus replacing(int count, Instant now) {
@@ -170,6 +177,7 @@ public record GroupStatus(
                 held,
                 Stream.concat(replaced.stream(), Collections.nCopies(count, now).stream()).toList(),
                 futile,
+                keptDead,
                 failures);
     }
 
@@ -177,12 +185,12 @@ public record GroupStatus(
     public GroupStatus with(String key, @Nullable Failure failure) {
         var changed = new HashMap<>(failures);
         changed.compute(key, (_, _) -> failure);
-        return new GroupStatus(seen, doing, held, replaced, futile, changed);
+        return new GroupStatus(seen, doing, held, replaced, futile, keptDead, changed);
     }
 
     /// The same, with every step allowed again.
     public GroupStatus forgiven() {
-        return new GroupStatus(seen, doing, held, replaced, Set.of(), Map.of());
+        return new GroupStatus(seen, doing, held, replaced, Set.of(), keptDead, Map.of());
     }
 
     /// What there is to say about a group, a sentence each.

@@ -5,10 +5,12 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.link.Upload;
 import belt.core.BeltException;
+import belt.core.CoreProblem;
 import belt.core.Secret;
 import belt.core.image.ClusterImage;
 import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
+import belt.operations.api.Polling;
 import belt.operations.invocation.Invocation;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -124,6 +126,26 @@ public record ImageDelivery(Invocation invocation, Apis apis) {
             throws InterruptedException {
         ApiChanges manager = manager();
         return tag(name.pinned(stored(name, () -> manager.pullImage(image, login, _ -> check()))));
+    }
+
+    /// Removes a name from all connected managers. The leader may copy it back between two of them, so this repeats until it is gone.
+    public void untag(String name) throws InterruptedException {
+        ClusterClient manager = apis.manager().client();
+        List<ClusterClient> managers =
+                manager.nodes().stream()
+                        .filter(node -> node.manager() && node.ready())
+                        .flatMap(node -> apis.findMachine(node.hostname()).stream())
+                        .map(apis::of)
+                        .toList();
+        new Polling(invocation)
+                .require(
+                        "no manager has the name " + name,
+                        CoreProblem.DEADLINE,
+                        () -> {
+                            managers.forEach(each -> apis.changes(each).untagImage(name));
+                            return manager.images().stream()
+                                    .noneMatch(image -> image.names().contains(name));
+                        });
     }
 
     private ClusterImage tag(ClusterImage image) throws InterruptedException {

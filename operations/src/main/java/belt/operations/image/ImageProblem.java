@@ -13,6 +13,7 @@ public enum ImageProblem implements ProblemCode {
     NOT_STORED(
             "image.not-stored",
             "Mend the cause that the message names, then run the command again"),
+    IN_USE("image.in-use", "Update or remove the services that use the image first"),
     UNKNOWN("image.unknown", "List the cluster's images with belt image ls");
 
     private final String id;

@@ -113,6 +113,16 @@ public final class MirroredFolder {
         return name;
     }
 
+    /// Whether a folder trusts the same operator CA, which a new cluster with the same name does not.
+    public boolean hasCaOf(ClusterState folder) {
+        String ca = entries.getOrDefault(LentKeys.CA, "").strip();
+        return folder.read(LentKeys.CA)
+                .or(() -> folder.read("certs/ca.pem"))
+                .map(String::strip)
+                .filter(ca::equals)
+                .isPresent();
+    }
+
     /// The names of its machines.
     public List<String> machines() {
         return entries.keySet().stream()

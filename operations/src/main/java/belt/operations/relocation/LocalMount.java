@@ -5,6 +5,7 @@ import belt.client.JsonObject;
 import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.ClaimLabel;
+import belt.model.Mount;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,11 +18,6 @@ public record LocalMount(String type, String source) {
     /// File systems of the driver `local` that are on another machine, or in memory.
     private static final Pattern ELSEWHERE =
             Pattern.compile("nfs4?|cifs|smb3|ceph|(fuse\\.)?glusterfs|lustre|tmpfs");
-
-    /// What a task binds to use its node, not to keep something.
-    private static final Pattern OF_SYSTEM =
-            Pattern.compile(
-                    "/|.*\\.sock|/etc/(localtime|timezone|hostname)|/var/lib/docker(/volumes|/containers)?/?|/var/log/?|/(dev|proc|sys|run|var/run|lib/modules)(/.*)?");
 
     /// @param task the spec of a task
     static List<LocalMount> in(JsonObject task) {
@@ -47,7 +43,7 @@ public record LocalMount(String type, String source) {
         String source = mount.text("Source");
         JsonObject driver = mount.object("VolumeOptions", "DriverConfig");
         return switch (mount.text("Type")) {
-            case "bind" -> !mount.flag("ReadOnly") && !OF_SYSTEM.matcher(source).matches();
+            case "bind" -> !mount.flag("ReadOnly") && !Mount.isSystemPath(source);
             case "volume" ->
                     !source.isEmpty()
                             && (driver.text("Name").isEmpty()

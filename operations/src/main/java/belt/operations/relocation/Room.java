@@ -227,6 +227,14 @@ public final class Room {
                 .findFirst();
     }
 
+    /// A volume that is claimed on a host of this name, whether or not it is still a node.
+    public Optional<String> findClaimOn(String hostname) {
+        return claims.stream()
+                .filter(claim -> claim.hostname().equals(hostname))
+                .map(ClaimSummary::volume)
+                .findFirst();
+    }
+
     /// Whether it runs no task at all.
     public boolean isUnused(NodeSummary node) {
         return tasks.live(node.id()).isEmpty();
@@ -245,13 +253,12 @@ public final class Room {
                 .toList();
     }
 
-    /// Those that can go together: they hold no data, and the other nodes have room for their tasks. The emptiest come first.
+    /// Those that can go together: the other nodes have room for their tasks. The emptiest come first.
     public List<NodeSummary> spare(List<NodeSummary> candidates, int most) {
         var spare = new ArrayList<NodeSummary>();
         int tried = 0;
         for (NodeSummary node :
                 candidates.stream()
-                        .filter(each -> findData(each).isEmpty())
                         .sorted(Comparator.comparingInt(each -> own(each).size()))
                         .toList()) {
             List<TaskSummary> own = own(node);

@@ -7,10 +7,12 @@ import belt.client.NodeVerdict;
 import belt.client.ServiceDocument;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
+import belt.client.TrialRestore;
 import belt.client.usage.ScalingSummary;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.Words;
+import belt.core.group.GroupLabels;
 import belt.core.route.Route;
 import belt.core.scale.Autoscale;
 import belt.core.spot.SpotLabels;
@@ -200,6 +202,23 @@ public final class Explainer {
                                 + " of "
                                 + Words.count(Math.toIntExact(service.desired()), "task")
                                 + (service.desired() == 1 ? " runs" : " run");
+        if ((service.isJob() || service.name().equals(GroupLabels.SERVICE))
+                && client.findTrial()
+                        .filter(trial -> trial.suspended().contains(service.name()))
+                        .isPresent()) {
+            var reasons =
+                    new ArrayList<>(
+                            List.of(
+                                    "this cluster is a trial restore, so it does not run automatically"));
+            reasons.addAll(Reasons.ofTasks(tasks, task -> name(task) + on(task)));
+            return new Explanation(
+                    "service",
+                    service.name(),
+                    "suspended",
+                    reasons,
+                    List.of(),
+                    TrialRestore.RESUME);
+        }
         return withBackups(
                 withScaling(
                         withRoutes(

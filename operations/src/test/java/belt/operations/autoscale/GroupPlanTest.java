@@ -204,4 +204,17 @@ class GroupPlanTest {
                 random.nextInt(10) > 0,
                 random.nextInt(3));
     }
+
+    @Test
+    void aDeadMachineWithDataDoesNotCountForMax() {
+        GroupPlan plan =
+                plan(
+                        4,
+                        0,
+                        member(1, SERVING),
+                        member(2, SERVING),
+                        member(3, SERVING),
+                        new Member("w4", "id", DEAD, "it holds volume data"));
+        assertThat(steps(plan)).containsExactly("adds w5: it has 3 of at least 4");
+    }
 }

@@ -18,6 +18,7 @@ public final class ClusterCommands implements Catalog {
                 "cluster autoscale",
                 "cluster backup",
                 "cluster restore",
+                "cluster resume",
                 "cluster rm");
     }
 
@@ -32,6 +33,7 @@ public final class ClusterCommands implements Catalog {
             case "cluster autoscale" -> new Autoscale();
             case "cluster backup" -> new BackupCommand();
             case "cluster restore" -> new RestoreCommand();
+            case "cluster resume" -> new ClusterResume();
             case "cluster rm" -> new ClusterRm();
             default -> null;
         };

@@ -3,6 +3,7 @@ package belt.cli.command.cluster;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.Words;
@@ -17,6 +18,9 @@ import java.nio.file.Files;
 
 /// `belt cluster restore`.
 final class RestoreCommand implements Command {
+    private final Opt<Boolean> trial =
+            Opt.flag("--trial").help("suspend jobs, volume backups and the autoscaler");
+
     @Override
     public Spec spec() {
         return Spec.of(
@@ -24,11 +28,14 @@ final class RestoreCommand implements Command {
                         "cluster restore",
                         "Let a machine continue a cluster from a backup")
                 .arguments("FILE NODE")
+                .options(trial)
                 .example("belt create 'node[1:3]'", "new machines, in no cluster yet")
                 .example("belt cluster restore demo.backup node1", "node1 is the only manager")
                 .example("belt join 'node[2:3]'", "and these get the cluster's tasks")
                 .note(
-                        "Addresses may be others than before. The former nodes stay in the list, managers as workers: belt node rm removes those that are gone.");
+                        "Addresses may be others than before. The former nodes stay in the list, managers as workers: belt node rm removes those that are gone.")
+                .note(
+                        "A restore is also a trial if the backup is from another cluster, or if a manager of this one still answers. belt cluster resume ends a trial.");
     }
 
     @Override
@@ -49,9 +56,17 @@ final class RestoreCommand implements Command {
                         + " and "
                         + Words.count(saved.services(), "service");
         var backups = new ClusterBackup(context);
-        backups.checkRestore(machine);
+        boolean originalRuns = backups.checkRestore(machine);
+        boolean asTrial =
+                call.has(trial)
+                        || originalRuns
+                        || !saved.cluster().equals(context.cluster().name());
         return Execution.of(
-                        call, PlannedChange.update("machine", machine.name(), "continues " + what))
+                        call,
+                        PlannedChange.update(
+                                "machine",
+                                machine.name(),
+                                "continues " + what + (asTrial ? ", as a trial" : "")))
                 .noting(() -> {
                     if (!backups.checkOpens(backup)) {
                         call.out()
@@ -60,7 +75,7 @@ final class RestoreCommand implements Command {
                     }
                 })
                 .run(() -> {
-                    String id = backups.restore(backup, machine);
+                    String id = backups.restore(backup, machine, asTrial);
                     context.cluster().activate(machine.name());
                     ClusterLock.replaceMirror(context, "cluster restore");
                     call.out().say(machine.name() + " is the active node now");

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class ImageCommands implements Catalog {
     @Override
     public List<String> names() {
-        return List.of("image ls", "image push", "image pull");
+        return List.of("image ls", "image push", "image pull", "image rm");
     }
 
     @Override
@@ -21,6 +21,7 @@ public final class ImageCommands implements Catalog {
             case "image ls" -> new ImageLs();
             case "image push" -> new ImagePush();
             case "image pull" -> new ImagePull();
+            case "image rm" -> new ImageRm();
             default -> null;
         };
     }

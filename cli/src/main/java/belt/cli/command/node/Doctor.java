@@ -52,7 +52,7 @@ final class Doctor implements Command {
         new CertificateInspector(clusterContext).warnings(machines).forEach(call.out()::warn);
         Apis apis = Apis.watching(call.invocation(), clusterContext.cluster());
         var examination = new Examination(clusterContext, apis);
-        Diagnosis diagnosis = examination.runInTurn(machines);
+        Diagnosis diagnosis = withTrial(call, apis, examination.runInTurn(machines));
         if (call.arguments().isEmpty() && diagnosis.healthy()) {
             warnOfOthers(call, apis, machines);
         }
@@ -74,8 +74,26 @@ final class Doctor implements Command {
                         return report(call, diagnosis);
                     }
                     repair(call, apis, machines, repairs);
-                    return report(call, examination.runInTurn(machines));
+                    return report(call, withTrial(call, apis, examination.runInTurn(machines)));
                 });
+    }
+
+    /// A trial that has become production has no backups, so it fails the check. Other findings come first: a manager may not answer then.
+    private static Diagnosis withTrial(Call call, Apis apis, Diagnosis diagnosis)
+            throws InterruptedException {
+        if (!call.arguments().isEmpty() || !diagnosis.healthy()) {
+            return diagnosis;
+        }
+        try {
+            Apis.Reached manager = apis.manager();
+            return manager.client()
+                    .findTrial()
+                    .map(trial -> diagnosis.withTrial(trial, manager.machine().name()))
+                    .orElse(diagnosis);
+        } catch (BeltException e) {
+            call.out().detail("cannot check for a trial restore: " + e.getMessage());
+            return diagnosis;
+        }
     }
 
     /// Nodes that were joined by hand, or from a folder that this one has not heard of.

@@ -78,7 +78,7 @@ final class VolumeGate {
     }
 
     void started(TaskWork work) {
-        if (work.spec().task().container().mounts().stream().anyMatch(Mount::isNamedVolume)) {
+        if (work.spec().task().container().mounts().stream().anyMatch(Mount::mayHoldData)) {
             check.changed();
         }
     }

@@ -95,6 +95,20 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
         }
     }
 
+    /// Does not block.
+    public void answer(Message.ListVolumes request) {
+        LocalVolumes volumes = disk;
+        if (volumes == null) {
+            var _ = send.test(new Message.VolumeList(request.number(), NodeVolumes.NONE));
+        } else {
+            inBackground(
+                    volumes,
+                    () ->
+                            send.test(new Message.VolumeList(request.number(), volumes.list()))
+                                    && !isSettled(volumes));
+        }
+    }
+
     @Override
     public void changed() {
         LocalVolumes volumes = disk;

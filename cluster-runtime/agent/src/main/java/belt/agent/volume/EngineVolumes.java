@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
@@ -57,6 +58,7 @@ public final class EngineVolumes implements LocalVolumes {
     private final AtomicReference<Deadline> nextExpiry =
             new AtomicReference<>(Deadline.in(EXPIRY_INTERVAL));
     private volatile @Nullable CopyStore store;
+    private @Nullable BindHistory binds;
 
     public EngineVolumes(DockerEngine engine, InstantSource clock) {
         this.catalog = engine.volumes();
@@ -68,8 +70,9 @@ public final class EngineVolumes implements LocalVolumes {
         return locked(
                 "list the volumes",
                 () -> {
+                    List<EngineVolume> all = catalog.list();
                     List<EngineVolume> local =
-                            catalog.list().stream()
+                            all.stream()
                                     .filter(EngineVolumes::isLocal)
                                     .sorted(Comparator.comparing(EngineVolume::name))
                                     .toList();
@@ -93,8 +96,34 @@ public final class EngineVolumes implements LocalVolumes {
                                     .map(CopyMetadata::volume)
                                     .distinct()
                                     .sorted()
-                                    .toList());
+                                    .toList(),
+                            paths(all));
                 });
+    }
+
+    /// See {@link NodeVolumes#paths}. It includes the volumes of plugins that store data on the node.
+    private List<String> paths(List<EngineVolume> all) throws InterruptedException {
+        if (binds == null) {
+            binds = new BindHistory(catalog.dataRoot().resolve("belt-binds"));
+        }
+        VolumeCatalog.Mounts mounts = catalog.mounts();
+        var paths = new TreeSet<>(binds.update(mounts.writableBinds()));
+        for (EngineVolume volume : all) {
+            boolean holdsData =
+                    volume.driver().equals("local")
+                            ? ANONYMOUS.matcher(volume.name()).matches()
+                                    && !mounts.taskVolumes().contains(volume.name())
+                                    && Files.exists(volume.mountpoint())
+                                    && !isEmpty(volume)
+                            : volume.driver().contains("local");
+            if (holdsData) {
+                paths.add(
+                        volume.mountpoint().isAbsolute()
+                                ? volume.mountpoint().toString()
+                                : volume.name());
+            }
+        }
+        return List.copyOf(paths);
     }
 
     /// The directory with a volume's files; empty if the volume does not exist, or has to be mounted first.

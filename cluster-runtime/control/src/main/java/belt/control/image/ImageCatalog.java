@@ -112,4 +112,16 @@ final class ImageCatalog {
     Set<String> references() {
         return references;
     }
+
+    /// The digests of the images that an operator has pushed or pulled and that still have a name. They may exist only in the cluster.
+    List<String> pushed() {
+        return names.values().stream()
+                .filter(each ->
+                        ClusterImage.find(each.tag().name())
+                                .filter(ClusterImage::isBuild)
+                                .isEmpty())
+                .map(Named::digest)
+                .distinct()
+                .toList();
+    }
 }

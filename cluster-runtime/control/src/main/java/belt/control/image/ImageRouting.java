@@ -77,6 +77,9 @@ final class ImageRouting {
                     var catalog = new ImageCatalog(holders.values(), view);
                     var used = new ArrayList<>(catalog.references());
                     used.addAll(catalog.wanted(clock.instant()));
+                    if (node.isManager(view)) {
+                        used.addAll(catalog.pushed());
+                    }
                     link.send(new Message.UsedImages(number, used));
                 }
             }

@@ -10,6 +10,7 @@ import belt.model.JoinTicket;
 import belt.model.Membership;
 import belt.model.Node;
 import belt.model.NodeId;
+import belt.model.NodeVolumes;
 import belt.model.Role;
 import belt.pki.CertificateRequest;
 import belt.store.Action;
@@ -18,6 +19,7 @@ import belt.store.Store;
 import belt.store.TxResult;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -105,10 +107,21 @@ final class TicketServer {
             return done(answer);
         }
         var use = new JoinTicket.Use(request.hostname(), id, key, from);
-        return proposer.proposeBatched(
+        var actions =
+                new ArrayList<Action>(
                         List.of(
                                 new Action.UseTicket(ticket.id(), use),
-                                new Action.PutNode(node, 0)))
+                                new Action.PutNode(node, 0)));
+        // Tickets are for new machines. This report lets the autoscaler replace one that fails
+        // before it can send its own.
+        if (node.description().knowsVolumes()
+                && store.read(view -> view.supportsResources() && view.usesResources())) {
+            actions.add(
+                    new Action.PutResource(
+                            NodeVolumes.KIND.encode(id.value(), NodeVolumes.NONE),
+                            Action.ANY_VERSION));
+        }
+        return proposer.proposeBatched(actions)
                 .thenApply(result ->
                         switch (result) {
                             case TxResult.Committed _ -> {

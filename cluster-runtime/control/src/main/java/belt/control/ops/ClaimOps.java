@@ -114,7 +114,8 @@ public final class ClaimOps {
                                 held.volumes().stream()
                                         .filter(each -> !each.name().equals(claim.volume()))
                                         .toList(),
-                                held.retained()))
+                                held.retained(),
+                                held.paths()))
                 .map(rest ->
                         new Action.PutResource(
                                 NodeVolumes.KIND.encode(node, rest), Action.ANY_VERSION));

@@ -4,6 +4,7 @@ import belt.control.ca.CaChange;
 import belt.control.ca.CaLoader;
 import belt.core.Secret;
 import belt.model.Cluster;
+import belt.model.ClusterRestore;
 import belt.model.ClusterSpec;
 import belt.model.ManagerLock;
 import belt.model.Node;
@@ -72,6 +73,20 @@ public final class ClusterOps {
                     "CA rotation {}: all nodes are to renew their certificates",
                     cluster.rotation() == null ? "started" : "started anew");
         }
+    }
+
+    /// Resumes what a trial restore has suspended.
+    public void endTrial() {
+        store.read(View::restore)
+                .filter(ClusterRestore::trial)
+                .ifPresent(trial -> {
+                    commit.of(
+                            new Action.PutResource(
+                                    ClusterRestore.KIND.encode(
+                                            ClusterRestore.NAME, trial.resumed()),
+                                    Action.ANY_VERSION));
+                    LOG.info("trial restore ended: resuming jobs and the autoscaler");
+                });
     }
 
     private ManagerLock lock(Cluster cluster, boolean wanted) {

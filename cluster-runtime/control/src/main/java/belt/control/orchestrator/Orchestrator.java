@@ -3,6 +3,7 @@ package belt.control.orchestrator;
 import belt.control.loop.ControlLoop;
 import belt.control.loop.Outbox;
 import belt.control.restart.RestartSupervisor;
+import belt.control.schedule.TrialSuspension;
 import belt.control.slot.Decisions;
 import belt.control.slot.OrchestratorState;
 import belt.control.slot.ServiceSlots;
@@ -42,6 +43,7 @@ public final class Orchestrator implements ControlLoop {
     private final Outbox outbox;
     private final InstantSource clock;
     private final TaskMoves moves;
+    private final TrialSuspension trial = new TrialSuspension();
     private @Nullable State state;
 
     /// The loop's state, which is dropped when the loop is reopened.
@@ -94,6 +96,7 @@ public final class Orchestrator implements ControlLoop {
         state = fresh;
         return store.watch(
                 view -> {
+                    trial.open(view);
                     view.nodes().forEach(fresh.orchestratorState::put);
                     view.services().forEach(fresh.orchestratorState::put);
                     for (Task task : view.tasks()) {
@@ -106,6 +109,7 @@ public final class Orchestrator implements ControlLoop {
                 },
                 Change.OfNode.class,
                 Change.OfService.class,
+                Change.OfResource.class,
                 Change.OfTask.class);
     }
 
@@ -113,6 +117,9 @@ public final class Orchestrator implements ControlLoop {
     public void observe(List<Change> changes) {
         State state = requireState();
         for (Change change : changes) {
+            if (trial.observe(change)) {
+                state.orchestratorState.services().forEach(slots -> touchWhole(state, slots));
+            }
             switch (change) {
                 case Change.OfTask(var before, var after) -> taskChanged(state, before, after);
                 case Change.OfNode(var before, var after) -> nodeChanged(state, before, after);
@@ -254,7 +261,9 @@ public final class Orchestrator implements ControlLoop {
         List<ServiceSlots> touched = List.copyOf(state.touched);
         state.touched.clear();
         for (ServiceSlots slots : touched) {
-            reconcile(state, slots);
+            if (!trial.suspendsTasks(slots.service())) {
+                reconcile(state, slots);
+            }
         }
         state.decisions.flush();
     }

@@ -39,6 +39,7 @@ public final class JobSchedules implements ControlLoop {
     private final Outbox outbox;
     private final InstantSource clock;
     private final Map<ServiceId, Next> jobs = new HashMap<>();
+    private final TrialSuspension trial = new TrialSuspension();
     private @Nullable Store store;
 
     public JobSchedules(Outbox outbox, InstantSource clock) {
@@ -55,12 +56,23 @@ public final class JobSchedules implements ControlLoop {
     public Watch open(Store opened) {
         store = opened;
         jobs.clear();
-        return opened.watch(view -> view.services().forEach(this::follow), Change.OfService.class);
+        return opened.watch(
+                view -> {
+                    trial.open(view);
+                    view.services().forEach(this::follow);
+                },
+                Change.OfService.class,
+                Change.OfResource.class);
     }
 
     @Override
     public void observe(List<Change> changes) {
         for (Change change : changes) {
+            if (trial.observe(change)) {
+                Objects.requireNonNull(store)
+                        .read(view -> List.copyOf(view.services()))
+                        .forEach(this::follow);
+            }
             if (change instanceof Change.OfService(var before, var after)) {
                 if (before != null) {
                     jobs.remove(before.id());
@@ -75,6 +87,7 @@ public final class JobSchedules implements ControlLoop {
     private void follow(Service service) {
         service.spec()
                 .schedule()
+                .filter(_ -> !trial.suspendsSchedule(service))
                 .ifPresent(schedule ->
                         jobs.put(
                                 service.id(),

@@ -195,9 +195,9 @@ class ImageRoutingTest {
         ServiceId shop = cluster.create(Specs.withImage(spec, "belt.internal/shop@" + ONE));
         cluster.update(shop, Specs.withImage(spec, "belt.internal/shop@" + TWO));
         cluster.update(shop, Specs.withImage(spec, "nginx:1"));
-        assertThat(used(holder)).contains("nginx:1", TWO, THREE).doesNotContain(ONE);
+        assertThat(used(workers.getFirst())).contains("nginx:1", TWO, THREE).doesNotContain(ONE);
         cluster.clock.advance(ImageCatalog.FRESH);
-        assertThat(used(holder)).contains("nginx:1", TWO).doesNotContain(ONE, THREE);
+        assertThat(used(workers.getFirst())).contains("nginx:1", TWO).doesNotContain(ONE, THREE);
 
         withView(routing::replicate);
         withView(routing::replicate);
@@ -212,5 +212,18 @@ class ImageRoutingTest {
     private static List<String> used(Member node) {
         node.tell(new Message.ListUsedImages(1));
         return ((Message.UsedImages) node.got.removeLast()).references();
+    }
+
+    @Test
+    void managersKeepPushedImagesThatNoServiceUses() {
+        Member manager =
+                manager()
+                        .has(
+                                image(ONE, "shop:1"),
+                                image(TWO, "shop_web:0123456789abcdef"),
+                                image(THREE));
+        cluster.clock.advance(Duration.ofDays(1));
+        manager.tell(new Message.ListUsedImages(1));
+        assertThat(manager.got.getLast()).isEqualTo(new Message.UsedImages(1, List.of(ONE)));
     }
 }

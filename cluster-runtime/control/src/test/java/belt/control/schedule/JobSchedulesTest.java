@@ -6,12 +6,15 @@ import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.ops.ServiceOps;
 import belt.core.schedule.Schedule;
+import belt.model.ClusterRestore;
 import belt.model.ServiceId;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskState;
+import belt.store.Action;
+import belt.store.Entry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -120,5 +123,30 @@ class JobSchedulesTest {
         TaskId first = cluster.running(job).getFirst().id();
         cluster.pass(HOUR);
         assertThat(cluster.running(job)).singleElement().extracting(Task::id).isNotEqualTo(first);
+    }
+
+    @Test
+    void aTrialRestoreSuspendsTheScheduleUntilItIsResumed() {
+        ServiceId job = begun("skip");
+        complete(job);
+        cluster.stopLeading();
+        var trial = ClusterRestore.of(List.of(cluster.service(job)), true);
+        store(trial);
+        cluster.lead();
+        cluster.pass(HOUR.multipliedBy(3));
+        assertThat(runs(job)).isEqualTo(1);
+
+        store(trial.resumed());
+        cluster.settle();
+        assertThat(runs(job)).isEqualTo(2);
+        assertThat(cluster.running(job)).hasSize(1);
+    }
+
+    private void store(ClusterRestore restore) {
+        Action put =
+                new Action.PutResource(
+                        ClusterRestore.KIND.encode(ClusterRestore.NAME, restore),
+                        Action.ANY_VERSION);
+        cluster.store.apply(new Entry(cluster.clock.instant(), List.of(List.of(put))));
     }
 }

@@ -33,6 +33,7 @@ import belt.model.NetworkSpec;
 import belt.model.NodeFit;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
+import belt.model.NodeVolumes;
 import belt.model.OperatorCertificate;
 import belt.model.Service;
 import belt.model.ServiceId;
@@ -134,6 +135,17 @@ public final class DaemonControl implements ClusterControl {
     @Override
     public Optional<String> findScalingState(ServiceId service) {
         return role.leader().flatMap(leader -> leader.findScalingState(service));
+    }
+
+    @Override
+    public Map<NodeId, NodeVolumes> surveyVolumes(Set<NodeId> asked) throws InterruptedException {
+        Optional<LeaderRole> leader = role.leader();
+        return leader.isEmpty() ? Map.of() : leader.get().volumes().ask(asked);
+    }
+
+    @Override
+    public void endTrial() {
+        cluster.endTrial();
     }
 
     @Override

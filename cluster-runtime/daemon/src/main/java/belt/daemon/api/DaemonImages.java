@@ -44,4 +44,9 @@ record DaemonImages(NodeImages images) implements ClusterImages {
     public void tag(ClusterImage image) throws InterruptedException {
         images.tag(image);
     }
+
+    @Override
+    public void untag(String name) throws InterruptedException {
+        images.untag(name);
+    }
 }

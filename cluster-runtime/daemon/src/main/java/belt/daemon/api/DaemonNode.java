@@ -198,8 +198,8 @@ public final class DaemonNode implements LocalNode {
     }
 
     @Override
-    public NodeId restore(byte[] backup) throws InterruptedException {
-        return node.restore(backup);
+    public NodeId restore(byte[] backup, boolean trial) throws InterruptedException {
+        return node.restore(backup, trial);
     }
 
     @Override

@@ -295,7 +295,7 @@ public final class ClusterNode implements AutoCloseable {
     ///
     /// @param backup what {@link Store#save} wrote on a manager
     /// @return this node's id
-    public NodeId restore(byte[] backup) throws InterruptedException {
+    public NodeId restore(byte[] backup, boolean trial) throws InterruptedException {
         lock.lockInterruptibly();
         try {
             requireNoMember();
@@ -303,6 +303,7 @@ public final class ClusterNode implements AutoCloseable {
             var restored =
                     RestoredCluster.of(
                             backup,
+                            trial,
                             runtime.description(),
                             addresses.config().advertiseAddress(),
                             own.peer(),

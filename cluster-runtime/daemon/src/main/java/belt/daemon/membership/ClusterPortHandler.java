@@ -184,9 +184,11 @@ public final class ClusterPortHandler implements StreamListener {
                     aside(() -> link.send(leader.backups().answer(link.nodeId(), call)));
             case Message.SpotNotice notice ->
                     aside(() -> leader.spot().noticed(link.nodeId(), notice));
+            case Message.VolumeList answer -> leader.volumes().received(link.nodeId(), answer);
             case Message.UsageReport report -> leader.surveys().received(link.nodeId(), report);
             case Message.Hello _ -> {
                 leader.surveys().connected(link);
+                leader.volumes().connected(link);
                 leader.dispatcher().received(link, message);
             }
             default -> leader.dispatcher().received(link, message);
@@ -207,6 +209,7 @@ public final class ClusterPortHandler implements StreamListener {
             leader.dispatcher().disconnected(link);
             leader.images().disconnected(link);
             leader.surveys().disconnected(link);
+            leader.volumes().disconnected(link);
         }
     }
 }

@@ -16,6 +16,7 @@ import belt.control.roles.RaftMembership;
 import belt.control.roles.Roles;
 import belt.control.scale.UsageSurveys;
 import belt.control.slot.TaskMoves;
+import belt.control.volume.VolumeSurveys;
 import belt.core.BeltException;
 import belt.model.NodeId;
 import belt.model.ServiceId;
@@ -37,6 +38,7 @@ public final class LeaderRole implements AutoCloseable {
     private final InfluxPush push;
     private final Https https;
     private final ImageTracker images;
+    private final VolumeSurveys volumes;
 
     public LeaderRole(
             Store store,
@@ -55,6 +57,7 @@ public final class LeaderRole implements AutoCloseable {
         this.spot = new SpotDrain(store, proposer);
         this.push = new InfluxPush(store, clock);
         this.https = new Https(store, proposer, clock);
+        this.volumes = new VolumeSurveys(store);
         this.images = new ImageTracker(store, clock);
     }
 
@@ -107,6 +110,10 @@ public final class LeaderRole implements AutoCloseable {
 
     public ImageTracker images() {
         return images;
+    }
+
+    public VolumeSurveys volumes() {
+        return volumes;
     }
 
     public LogBroker logs() {

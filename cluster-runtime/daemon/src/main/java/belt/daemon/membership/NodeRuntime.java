@@ -6,6 +6,7 @@ import belt.agent.network.LeaderDirectory;
 import belt.agent.task.Executor;
 import belt.agent.usage.TaskMeter;
 import belt.agent.volume.EngineVolumes;
+import belt.agent.volume.LocalVolumes;
 import belt.api.Message;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
@@ -50,6 +51,11 @@ public interface NodeRuntime {
     /// The cluster's own images; empty on a node without an engine.
     default Optional<NodeImages> images() {
         return Optional.empty();
+    }
+
+    /// The part of {@link #volumes} that the agent needs.
+    default Optional<? extends LocalVolumes> agentVolumes() {
+        return volumes();
     }
 
     /// Applies the table of published ports.

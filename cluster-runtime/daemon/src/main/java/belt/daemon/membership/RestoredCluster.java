@@ -5,6 +5,7 @@ import belt.core.BeltException;
 import belt.daemon.join.FirstManager;
 import belt.model.Availability;
 import belt.model.Cluster;
+import belt.model.ClusterRestore;
 import belt.model.ManagerLock;
 import belt.model.ManagerPeer;
 import belt.model.Node;
@@ -12,6 +13,7 @@ import belt.model.NodeDescription;
 import belt.pki.NodeIdentity;
 import belt.pki.tls.CurrentIdentity;
 import belt.store.Action;
+import belt.store.Entry;
 import belt.store.Store;
 import belt.store.StoreProblem;
 import java.io.ByteArrayInputStream;
@@ -30,9 +32,11 @@ import java.util.Optional;
 /// @param identity its key and certificate
 record RestoredCluster(Store content, Node node, NodeIdentity identity) {
     /// @param backup what {@link Store#save} wrote
+    /// @param trial see {@link ClusterRestore}
     /// @throws BeltException.InvalidInput if it holds no cluster
     static RestoredCluster of(
             byte[] backup,
+            boolean trial,
             NodeDescription description,
             String address,
             ManagerPeer peer,
@@ -55,6 +59,13 @@ record RestoredCluster(Store content, Node node, NodeIdentity identity) {
                         cluster.spec().nodeCertExpiry(),
                         new FirstManager.Machine(description, address, peer),
                         Availability.ACTIVE);
+        // Part of the first snapshot: the control loops start before actions() is committed.
+        ClusterRestore restore = content.read(view -> ClusterRestore.of(view.services(), trial));
+        Action record =
+                new Action.PutResource(
+                        ClusterRestore.KIND.encode(ClusterRestore.NAME, restore),
+                        Action.ANY_VERSION);
+        content.apply(new Entry(clock.instant(), List.of(List.of(record))));
         return new RestoredCluster(content, first.node(), first.identity());
     }
 

@@ -89,7 +89,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
                         () -> node,
                         runtime::description,
                         runtime.executor(id),
-                        runtime.volumes().orElse(null),
+                        runtime.agentVolumes().orElse(null),
                         AgentState.of(journal, known, config.runDir().resolve("files")),
                         this,
                         new Agent.Surroundings(

@@ -4,6 +4,7 @@ import belt.agent.describe.NodeDescriber;
 import belt.agent.image.NodeImages;
 import belt.agent.task.Executor;
 import belt.agent.usage.TaskMeter;
+import belt.agent.volume.LocalVolumes;
 import belt.api.Message;
 import belt.core.Sha256;
 import belt.daemon.NodeHost;
@@ -19,6 +20,7 @@ import belt.model.Location;
 import belt.model.Network;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
+import belt.model.NodeVolumes;
 import belt.model.Platform;
 import belt.model.Resources;
 import belt.overlay.diagnosis.NodeDiagnosis;
@@ -35,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,6 +63,7 @@ public final class FakeMachine {
             network -> "engine-" + network.spec().name();
     private volatile Runnable changed = () -> {};
     private volatile boolean keepsImages;
+    private volatile Optional<LocalVolumes> disk = Optional.empty();
 
     FakeMachine(String name, FakeExecutor executor) {
         this.name = name;
@@ -137,6 +141,12 @@ public final class FakeMachine {
         keepsImages = true;
         return features(
                 Stream.concat(features.stream(), Stream.of(NodeDescription.IMAGES)).toList());
+    }
+
+    /// What it finds on its disk whenever it looks; nothing unless set.
+    public FakeMachine holding(Supplier<NodeVolumes> content) {
+        disk = Optional.of(new ListedVolumes(content));
+        return this;
     }
 
     /// How often beltd has taken the cluster's networks out of the kernel.
@@ -260,6 +270,11 @@ public final class FakeMachine {
         @Override
         public Consumer<Message.IngressTable> forwarder() {
             return _ -> {};
+        }
+
+        @Override
+        public Optional<LocalVolumes> agentVolumes() {
+            return disk;
         }
 
         @Override

@@ -27,7 +27,7 @@ public final class VolumeJson {
         });
     }
 
-    /// Writes the members `Volumes` and `Retained`.
+    /// Writes the members `Volumes`, `Retained` and `Paths`.
     public static void writeVolumes(JsonWriter json, NodeVolumes held) {
         json.array(
                 "Volumes",
@@ -40,6 +40,7 @@ public final class VolumeJson {
                             o.flagIfTrue("Superseded", volume.superseded());
                         }));
         json.textsIfAny("Retained", held.retained());
+        json.textsIfAny("Paths", held.paths());
     }
 
     /// Writes the member `Identity`, unless it is null.

@@ -63,7 +63,7 @@ class LeaderChangeTest {
         }
 
         @Override
-        public NodeId restore(byte[] backup) {
+        public NodeId restore(byte[] backup, boolean trial) {
             throw new AssertionError("not asked for");
         }
 

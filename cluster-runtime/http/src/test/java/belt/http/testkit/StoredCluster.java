@@ -194,7 +194,7 @@ public final class StoredCluster implements LocalNode {
     }
 
     @Override
-    public NodeId restore(byte[] backup) {
+    public NodeId restore(byte[] backup, boolean trial) {
         throw noChanges();
     }
 

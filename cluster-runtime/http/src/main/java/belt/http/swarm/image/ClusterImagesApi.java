@@ -15,6 +15,7 @@ import belt.model.ImageSummary;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// `/belt/v1/images`, and the answers that a registry would give for these images, by which Docker's client pins them too.
@@ -44,6 +45,7 @@ public final class ClusterImagesApi {
                 .on(Permission.DEPLOY, "POST", PATH + "/load", (exchange, _) -> load(exchange))
                 .on(Permission.DEPLOY, "POST", PATH + "/pull", (exchange, _) -> pull(exchange))
                 .on(Permission.DEPLOY, "POST", PATH + "/tag", (exchange, _) -> tag(exchange))
+                .on(Permission.DEPLOY, "DELETE", PATH + "/tag", (exchange, _) -> untag(exchange))
                 .on(
                         Permission.DEPLOY,
                         "GET",
@@ -126,6 +128,15 @@ public final class ClusterImagesApi {
                     images.tag(image);
                     return image.digest();
                 });
+    }
+
+    private void untag(Exchange exchange) throws InterruptedException {
+        String name = name(exchange.query().text("image")).name();
+        Optional<ClusterImages> images = local.images();
+        if (images.isPresent()) {
+            images.get().untag(name);
+        }
+        exchange.empty(200);
     }
 
     private void distribution(Exchange exchange, List<String> parts) throws InterruptedException {

@@ -13,6 +13,7 @@ import belt.model.NetworkSpec;
 import belt.model.NodeFit;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
+import belt.model.NodeVolumes;
 import belt.model.OperatorCertificate;
 import belt.model.Service;
 import belt.model.ServiceId;
@@ -73,6 +74,12 @@ public interface ClusterControl {
 
     /// Why a service that is scaled by its load has its replicas; empty for other services.
     Optional<String> findScalingState(ServiceId service);
+
+    /// Asks nodes what is on their disks now; omits those that do not answer.
+    Map<NodeId, NodeVolumes> surveyVolumes(Set<NodeId> nodes) throws InterruptedException;
+
+    /// Resumes what a trial restore has suspended; has no effect on other clusters.
+    void endTrial();
 
     /// Replaces a node's spec.
     ///

@@ -33,4 +33,7 @@ public interface ClusterImages {
     ///
     /// @param image pinned
     void tag(ClusterImage image) throws InterruptedException;
+
+    /// Removes a name on this manager only.
+    void untag(String name) throws InterruptedException;
 }

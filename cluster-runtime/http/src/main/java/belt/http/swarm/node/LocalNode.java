@@ -124,7 +124,7 @@ public interface LocalNode {
     ///
     /// @param backup what {@link Store#save} wrote
     /// @return this node's id
-    NodeId restore(byte[] backup) throws InterruptedException;
+    NodeId restore(byte[] backup, boolean trial) throws InterruptedException;
 
     /// Joins a cluster. Returns once the first session is up.
     ///

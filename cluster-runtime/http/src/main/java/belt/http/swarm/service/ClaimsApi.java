@@ -13,11 +13,14 @@ import belt.http.swarm.node.Lookup;
 import belt.http.swarm.node.Requests;
 import belt.model.ClaimChange;
 import belt.model.Node;
+import belt.model.NodeId;
 import belt.model.NodeVolumes;
 import belt.model.StoredResource;
 import belt.model.VolumeClaim;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Claims on volumes. The volumes themselves are each engine's own, at `/volumes`.
 public final class ClaimsApi {
@@ -36,6 +39,7 @@ public final class ClaimsApi {
                         "GET",
                         "/belt/v1/node-volumes",
                         gate.onLeader(ClaimsApi::reports))
+                .on("GET", "/belt/v1/node-volumes/live", gate.onLeader(ClaimsApi::survey))
                 .on("POST", PATH, gate.onLeader(ClaimsApi::putAll))
                 .on("PUT", PATH + "/{volume}", gate.onLeader(ClaimsApi::put))
                 .on("DELETE", PATH + "/{volume}", gate.onLeader(ClaimsApi::remove));
@@ -63,6 +67,25 @@ public final class ClaimsApi {
                                             o.text("NodeID", each.name());
                                             VolumeJson.writeVolumes(
                                                     o, NodeVolumes.KIND.decode(each));
+                                        })));
+    }
+
+    private static void survey(
+            Exchange exchange, List<String> parts, LocalNode.Standing.Leading leading)
+            throws IOException, InterruptedException {
+        Set<NodeId> nodes =
+                exchange.query().all("node").stream().map(NodeId::new).collect(Collectors.toSet());
+        exchange.mayBeSilent();
+        var answers = List.copyOf(leading.control().surveyVolumes(nodes).entrySet());
+        exchange.longJson(
+                200,
+                json ->
+                        json.array(
+                                answers,
+                                (w, each) ->
+                                        w.object(o -> {
+                                            o.text("NodeID", each.getKey().value());
+                                            VolumeJson.writeVolumes(o, each.getValue());
                                         })));
     }
 

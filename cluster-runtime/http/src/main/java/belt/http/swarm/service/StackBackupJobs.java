@@ -4,6 +4,7 @@ import belt.http.server.Exchange;
 import belt.http.swarm.node.ClientKind;
 import belt.http.swarm.node.Filters;
 import belt.model.Service;
+import belt.model.backup.BackupSettings;
 import belt.store.View;
 import java.util.List;
 
@@ -12,7 +13,6 @@ import java.util.List;
 /// the stack's last service.
 final class StackBackupJobs {
     static final String NAMESPACE = "com.docker.stack.namespace";
-    private static final String BACKUP_OF = "belt.backup-of";
 
     private StackBackupJobs() {}
 
@@ -49,7 +49,7 @@ final class StackBackupJobs {
     }
 
     private static boolean isBackup(Service service) {
-        return service.spec().labels().containsKey(BACKUP_OF);
+        return service.spec().labels().containsKey(BackupSettings.LABEL);
     }
 
     private static List<Service> siblings(View view, Service service) {

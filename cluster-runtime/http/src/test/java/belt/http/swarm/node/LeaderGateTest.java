@@ -37,7 +37,7 @@ class LeaderGateTest {
         }
 
         @Override
-        public NodeId restore(byte[] backup) {
+        public NodeId restore(byte[] backup, boolean trial) {
             throw new AssertionError("not asked for");
         }
 

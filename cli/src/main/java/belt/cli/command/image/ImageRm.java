@@ -1,0 +1,62 @@
+package belt.cli.command.image;
+
+import belt.cli.command.Call;
+import belt.cli.command.Command;
+import belt.cli.command.Execution;
+import belt.cli.command.Spec;
+import belt.cli.output.Result;
+import belt.client.image.ClusterImageSummary;
+import belt.core.BeltException;
+import belt.operations.image.ImageDelivery;
+import belt.operations.image.ImageProblem;
+import belt.operations.plan.PlannedChange;
+import java.util.List;
+import java.util.Optional;
+
+/// `belt image rm`.
+final class ImageRm implements Command {
+    @Override
+    public Spec spec() {
+        return Spec.of(
+                        Spec.Group.SERVICES,
+                        "image rm",
+                        "Release an image that was pushed or pulled")
+                .arguments("IMAGE")
+                .example("belt image rm shop:1", "removes the name belt.internal/shop:1")
+                .note(
+                        "Nodes delete an unused image without a name when they need the space. To remove an image from one engine: belt --host NODE docker image rm.");
+    }
+
+    @Override
+    public int run(Call call) throws InterruptedException {
+        String name = ImageDelivery.nameFor(call.argument(0)).name();
+        Optional<ClusterImageSummary> image =
+                call.apis().manager().client().images().stream()
+                        .filter(each -> each.names().contains(name))
+                        .findFirst();
+        List<String> users = image.map(ClusterImageSummary::services).orElse(List.of());
+        if (!users.isEmpty()) {
+            throw new BeltException.Conflict(
+                            ImageProblem.IN_USE,
+                            name
+                                    + " is in the current or previous spec of "
+                                    + String.join(", ", users))
+                    .withRemedy("belt image ls");
+        }
+        return Execution.of(
+                        call,
+                        image.isPresent()
+                                ? PlannedChange.remove("image", name, "")
+                                : PlannedChange.keep("image", name, "does not exist"))
+                .unlessUnchanged(() ->
+                        call.out()
+                                .result(
+                                        Result.of("image", name, "unchanged"),
+                                        "nothing to do: the cluster has no image " + name))
+                .asking("Remove " + name + "? The cluster may have the only copy.")
+                .run(() -> {
+                    new ImageDelivery(call.invocation(), call.apis()).untag(name);
+                    call.out().result(Result.of("image", name, "removed"), name);
+                });
+    }
+}

@@ -1,0 +1,25 @@
+package belt.daemon.testkit;
+
+import belt.agent.volume.LocalVolumes;
+import belt.model.NodeVolumes;
+import belt.model.VolumeIdentity;
+import java.util.function.Supplier;
+
+/// A disk whose content a test supplies. It has no staged copies and stores no identities.
+record ListedVolumes(Supplier<NodeVolumes> content) implements LocalVolumes {
+    @Override
+    public NodeVolumes list() {
+        return content.get();
+    }
+
+    @Override
+    public void identify(String volume, VolumeIdentity identity) {}
+
+    @Override
+    public void markSuperseded(String volume, VolumeIdentity identity) {}
+
+    @Override
+    public boolean activate(String volume, VolumeIdentity identity) {
+        return false;
+    }
+}
