@@ -127,7 +127,23 @@ public final class ControlGroup {
     private boolean killOnce() {
         List<Long> left = processes();
         left.forEach(pid -> Native.kill(pid.intValue(), SIGKILL));
+        if (!left.isEmpty()) {
+            thawSubgroups();
+        }
         return left.isEmpty();
+    }
+
+    /// With version 1, a frozen process, such as one in a paused container, dies only once its own group is thawed.
+    private void thawSubgroups() {
+        for (Path folder :
+                layout.find("freezer").map(each -> subfolders(folder(each))).orElse(List.of())) {
+            try {
+                PseudoFile.write(folder.resolve("freezer.state"), "THAWED");
+            } catch (IOException e) {
+                return; // a group of version 2, or one that was just removed: the caller tries
+                        // again
+            }
+        }
     }
 
     private void setFrozen(boolean frozen) {

@@ -141,6 +141,22 @@ class KernelIT {
         assertThat(limits()).contains(Integer.toString(32 << 20));
     }
 
+    @Test
+    void killsTheProcessesOfAFrozenSubgroup() throws IOException, InterruptedException {
+        ControlGroup paused =
+                CgroupLayout.detect(MountTable.own()).group("belt-test/" + NAME + "/paused");
+        paused.create(CgroupLimits.NONE);
+        Process process = new ProcessBuilder("cat").start();
+        paused.add(process.pid());
+        paused.freeze();
+        try {
+            group.kill(TIMEOUT);
+        } finally {
+            paused.thaw();
+        }
+        assertThat(process.waitFor()).isEqualTo(137);
+    }
+
     /// Removing the last group of a parent removes the parent, possibly while another group is being created in it.
     @Test
     void groupsComeAndGoBesideEachOther() throws Exception {

@@ -11,6 +11,7 @@ import java.util.List;
 /// @param incarnation random, and different after each restore; it tells this cluster's volume snapshots from the original's
 /// @param trial whether schedules, restored job runs and the autoscaler are suspended
 /// @param restoredRuns the run that each job was in when the backup was taken; empty unless this is a trial
+
 public record ClusterRestore(String incarnation, boolean trial, List<JobRun> restoredRuns) {
     public static final ResourceType<ClusterRestore> KIND =
             new ResourceType<>("cluster-restore", ClusterRestore.class);
