@@ -13,15 +13,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A cluster that the released belt has made is upgraded while its service answers.
+/// A cluster that the released belt has made is upgraded while its service answers. Its worker has the current engine.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UpgradeIT {
     /// The commit whose nodes users have.
-    private static final String LAST = "d35f52341f4f4724ca7d0cf34deef04e71688c4b";
+    private static final String LAST = "b595aec85d7bbbecf044d512391ac4d2da0a063f";
 
-    /// `-Dbelt.released=daee63d` starts from the release before.
+    /// `-Dbelt.released=d35f523` or `daee63d` starts from an earlier release. Those have no claimed volumes.
     private static final String RELEASED = System.getProperty("belt.released", LAST);
 
+    private static final boolean FROM_LAST = LAST.startsWith(RELEASED);
     private static final String INGRESS_ROUTES = "ip route show table main root 10.0.0.0/16";
     private static final String VERSION = "0.2.0";
     private static final Path BUNDLES =
@@ -35,6 +36,7 @@ class UpgradeIT {
     @BeforeAll
     void needs(@TempDir Path folder) throws Exception {
         Needs.assumeMet();
+        Needs.assumeProgram("restic");
         operator = new Operator(Operator.CLONE, folder);
         before = HostState.now();
     }
@@ -63,7 +65,61 @@ class UpgradeIT {
                         .succeeds()
                         .out()
                         .strip();
-        new Operator(Path.of(released), operator.folder()).belt("up", "-y", "demo.yaml").succeeds();
+        var old = new Operator(Path.of(released), operator.folder());
+        if (FROM_LAST) {
+            old.belt("cluster", "new", "--driver", "local", "demo").succeeds();
+            old.belt("use", "demo").succeeds();
+            // the released belt does not know this image
+            operator.belt("create", "--bare", "--image", Images.currentEngine(), "1gb", "worker1")
+                    .succeeds();
+        }
+        old.belt("up", "-y", "demo.yaml").succeeds();
+        if (FROM_LAST) {
+            backUpAVolume(old);
+        }
+    }
+
+    private void backUpAVolume(Operator released) throws Exception {
+        operator.file(
+                "compose.yaml",
+                """
+                services:
+                  db:
+                    image: hello
+                    volumes: ["data:/data"]
+                    deploy: {placement: {constraints: [node.role==worker]}, restart_policy: {delay: 1s}, update_config: {monitor: 1s}}
+                volumes:
+                  data:
+                    x-belt:
+                      backup: {repository: /srv/backups, password: key, keep: 1, schedule: "0 0 29 2 *"}
+                secrets: {key: {content: hunter2}}
+                """);
+        released.belt("stack", "deploy", "--resolve-image", "never", "shop").succeeds();
+        inTheTask("echo one >/data/rows");
+        released.belt("volume", "backup", "shop_data").succeeds();
+        inTheTask("echo two >>/data/rows");
+    }
+
+    /// The stack is not deployed again: its claim and its backup job are those that the released belt stored.
+    private void theVolumeIsIntactAndRestorable() throws Exception {
+        operator.belt("service", "update", "--force", "shop_db").succeeds();
+        assertThat(inTheTask("busybox cat /data/rows")).isEqualTo("one\ntwo");
+        assertThat(restoredRows()).isEqualTo("one");
+
+        inTheTask("echo three >>/data/rows");
+        operator.belt("volume", "backup", "shop_data").succeeds();
+        inTheTask("echo four >>/data/rows");
+        assertThat(restoredRows()).isEqualTo("one\nthree");
+    }
+
+    private String restoredRows() throws Exception {
+        operator.belt("volume", "restore", "-y", "--accept-risk", "data-loss", "shop_data")
+                .succeeds();
+        return inTheTask("busybox cat /data/rows");
+    }
+
+    private String inTheTask(String command) throws Exception {
+        return operator.belt("exec", "shop_db", "--", "sh", "-c", command).succeeds().out().strip();
     }
 
     @AfterAll
@@ -82,7 +138,7 @@ class UpgradeIT {
         operator.belt("docker", "swarm", "update", "--dispatcher-heartbeat", "20s").succeeds();
         List<String> tasks = runningTasks();
         List<String> addresses = addresses();
-        if (RELEASED.equals(LAST)) { // else the checks at the end would show nothing
+        if (RELEASED.startsWith("d35f523")) { // the release that left tasks open to neighbours
             assertThat(onNode("worker1", INGRESS_ROUTES)).isNotEmpty();
             assertThat(fromANeighbour()).isEqualTo("200");
         }
@@ -91,7 +147,8 @@ class UpgradeIT {
         try (client) {
             operator.belt("manager", "upgrade", "-y").succeeds();
             String build = VERSION + commit();
-            assertThat(versions()).containsExactly(build, build, build, "0.1.0");
+            assertThat(versions())
+                    .containsExactly(build, build, build, FROM_LAST ? "0.2.0" : "0.1.0");
             operator.belt("node", "upgrade", "-y").succeeds();
             assertThat(versions()).hasSameSizeAs(NODES).containsOnly(build);
         }
@@ -106,6 +163,9 @@ class UpgradeIT {
         assertThat(addresses()).isEqualTo(addresses);
         assertThat(onAllNodes(INGRESS_ROUTES)).isEmpty();
         assertThat(fromANeighbour()).isEqualTo("000");
+        if (FROM_LAST) {
+            theVolumeIsIntactAndRestorable();
+        }
     }
 
     /// The status with which a task's own port answers this host, which is on the nodes' segment, through the task's node
