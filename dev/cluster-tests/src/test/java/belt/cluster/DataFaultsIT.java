@@ -1,0 +1,22 @@
+package belt.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.cluster.data.DataFaults;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// One short seed of `dev/data-faults`, with steps that are chosen to cover the most in two minutes.
+class DataFaultsIT {
+    private static final String STEPS =
+            "docker-deploy,move+power-loss,deploy,backup/backup,restore";
+
+    @Test
+    void noAcknowledgedRowIsLost() throws Exception {
+        Needs.assumeMet();
+        List.of("restic", "rsync", "haproxy", "pg_ctlcluster", "python3", "mkfs.ext4")
+                .forEach(Needs::assumeProgram);
+        var test = new DataFaults(Operator.CLONE, List.of("--seeds", "1", "--steps", STEPS));
+        assertThat(test.run()).as("failed seeds; the test's output has the report").isEmpty();
+    }
+}

@@ -1,0 +1,136 @@
+package belt.cluster.data;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// Prepares the slow operations, which add, lose or change whole nodes.
+final class NodeActions {
+    private final Cluster cluster;
+    private final Actions actions;
+    private final Shell shell;
+    private final Machines machines;
+
+    /// The machine that is outside the cluster. After the first replacement it has old copies of volumes.
+    private String spare = "node3";
+
+    NodeActions(Cluster cluster, Actions actions) {
+        this.cluster = cluster;
+        this.actions = actions;
+        shell = cluster.shell;
+        machines = cluster.machines;
+    }
+
+    /// Replaces the worker that has the current engine, so that the engines stay mixed.
+    Action replace(DataSet data) throws Exception {
+        String old = cluster.workers.getFirst();
+        String next = spare;
+        if (!cluster.nodeOf(data).equals(old)) {
+            actions.complete(actions.move(data, old));
+        }
+        if (!machines.names().contains(next)) {
+            machines.create(next, true);
+            shell.run("belt repair -y " + next);
+        }
+        spare = old;
+        cluster.workers.set(0, next);
+        return new Action(
+                "belt node replace -y --move-volumes " + old + " " + next,
+                Action.Work.NONE,
+                () -> actions.requireOn(data, next),
+                machines::sync);
+    }
+
+    /// Makes the installed bundles look like another build, so that belt installs its own and restarts beltd.
+    Action upgrade(String worker) throws Exception {
+        for (String node : List.of(Cluster.MANAGER, worker)) {
+            machines.ssh(
+                    node, "printf %064d 0 | tee /opt/belt/current/.sha256 >/etc/belt/.applied");
+        }
+        String before = machines.ssh(worker, "cat /run/belt/beltd.child");
+        return new Action(
+                "belt upgrade -y " + Cluster.MANAGER + " " + worker,
+                () ->
+                        Checks.require(
+                                !machines.ssh(worker, "cat /run/belt/beltd.child").equals(before),
+                                "beltd on " + worker + " was not restarted"));
+    }
+
+    /// The manager loses its state and is restored from a backup.
+    ///
+    /// @param outdated whether the data moves after that backup, so that the restored claim names the wrong node
+    Action restoreCluster(DataSet data, boolean outdated) throws Exception {
+        Files.deleteIfExists(shell.directory.resolve("cluster.backup"));
+        shell.run("belt cluster backup cluster.backup");
+        if (outdated) {
+            actions.complete(actions.move(data, cluster.otherWorker(cluster.nodeOf(data))));
+        }
+        String node = cluster.nodeOf(data);
+        shell.run("docker swarm leave --force");
+        String restore = "belt cluster restore -y cluster.backup " + Cluster.MANAGER;
+        if (!outdated) {
+            return new Action(restore, () -> actions.requireOn(data, node));
+        }
+        shell.run(restore);
+        cluster.awaitRecovery();
+        String remedy = "belt volume move --no-copy ";
+        shell.checks.await(
+                "a task names the remedy for its outdated claim",
+                () ->
+                        cluster.list("/tasks").stream()
+                                .anyMatch(task -> task.text("Status", "Err").contains(remedy)));
+        return new Action(
+                remedy + "-y --accept-risk data-loss " + data.volume + " " + node,
+                () -> actions.requireOn(data, node));
+    }
+
+    /// The group grows to two machines that get an unclaimed volume each. Both become idle together, and only the one
+    /// whose volume is deleted may be removed.
+    Action autoscale() throws Exception {
+        Shell.Job controller = shell.start("belt cluster autoscale");
+        shell.run(
+                "docker service create -d --no-resolve-image --name uploads --replicas 2 --replicas-max-per-node 1 --stop-signal KILL --constraint node.labels.tier==pool --mount source=uploads,target=/data hello");
+        for (String node : List.of("pool1", "pool2")) {
+            Path volume = machines.volume(node, "uploads");
+            shell.checks.await(node + " is added and gets a task", () -> Files.isDirectory(volume));
+            Files.writeString(volume.resolve("upload"), "the only copy");
+        }
+        return new Action(
+                "belt service rm -y uploads",
+                () -> {
+                    for (String node : List.of("pool2", "pool1")) {
+                        Checks.require(
+                                Files.exists(machines.volume(node, "uploads").resolve("upload")),
+                                "the autoscaler removed " + node + " with its data");
+                        machines.ssh(node, "until docker volume rm uploads; do sleep 1; done");
+                        shell.checks.await(
+                                "the empty machine " + node + " is removed",
+                                () -> !machines.names().contains(node));
+                    }
+                    shell.checks.await(
+                            "the removed nodes have left",
+                            () ->
+                                    cluster.list("/nodes").stream()
+                                            .noneMatch(node ->
+                                                    node.text("Description", "Hostname")
+                                                            .startsWith("pool")));
+                    controller.process().destroy();
+                    shell.await(controller);
+                });
+    }
+
+    /// The data is restored while its node is down, and moves back once that has returned with its stale copy.
+    Action returningNode(DataSet data, String lost) throws Exception {
+        machines.cutPower(lost);
+        cluster.awaitNode(lost, "down");
+        Action restore = actions.restore(data, cluster.otherWorker(lost), true);
+        restore.before().run();
+        shell.run(restore.command());
+        machines.powerOn(lost);
+        cluster.awaitRecovery();
+        cluster.awaitApplication();
+        restore.verify().run();
+        restore.cleanUp().run();
+        return actions.move(data, lost);
+    }
+}
