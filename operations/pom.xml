@@ -16,6 +16,7 @@
     <dependency><groupId>belt</groupId><artifactId>belt-net</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-pki</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provision</artifactId></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-provision</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provider-spi</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provider-spi</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-provider-aws</artifactId><scope>test</scope></dependency>

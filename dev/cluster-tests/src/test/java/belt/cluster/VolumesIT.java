@@ -109,6 +109,8 @@ class VolumesIT extends SharedCluster {
         assertThat(sh.ok("belt --host node2 docker volume ls -q")).isEmpty();
 
         sql("insert into orders values (1001)");
+        aMoveIsUndoneAndRedoneFromRetainedCopies();
+        anotherCopyIsNotMovedUntilItIsAccepted();
         sh.ok("belt node replace -y --move-volumes node3 node4");
         assertRows(1001, "node4");
 
@@ -127,16 +129,34 @@ class VolumesIT extends SharedCluster {
     }
 
     private void aFullDiskEndsTheMoveAndChangesNothing() throws InterruptedException {
-        String folder = "/var/lib/docker/volumes/shop_data";
+        String volumes = "/var/lib/docker/volumes";
         // enough bytes and too few files, so that it fails in the middle
-        sh.ssh(
-                "node3",
-                "mkdir -p %1$s; mount -t tmpfs -o size=500m,nr_inodes=200 tmpfs %1$s"
-                        .formatted(folder));
+        sh.ssh("node3", "mount -t tmpfs -o size=500m,nr_inodes=200 tmpfs " + volumes);
         assertThat(sh.fails(1, "belt volume move -y shop_data node3"))
                 .contains("No space left on device", "its data is whole on node2");
-        sh.ssh("node3", "umount %1$s; mkdir %1$s/_data".formatted(folder));
+        assertThat(sh.ok("belt volume ls --retained -q")).isEmpty();
+        sh.ssh("node3", "docker volume rm belt-copies && umount " + volumes);
         assertRows(1000, "node2");
+    }
+
+    private void aMoveIsUndoneAndRedoneFromRetainedCopies() throws InterruptedException {
+        String bringBack =
+                "belt volume move -y --accept-risk data-loss --retained $(belt volume ls --retained -q) shop_data ";
+        sh.ok("belt --host node2 docker volume prune -f; " + bringBack + "node2");
+        assertRows(1000, "node2");
+        sh.ok(bringBack + "node3");
+        assertRows(1001, "node3");
+        sh.ok("belt volume rm -y --accept-risk data-loss --retained shop_data");
+        assertThat(sh.ok("belt volume ls --retained -q")).isEmpty();
+    }
+
+    private void anotherCopyIsNotMovedUntilItIsAccepted() throws InterruptedException {
+        sh.ssh("node3", "rm /var/lib/docker/volumes/shop_data/belt-identity");
+        assertThat(sh.fails(10, "belt volume move -y shop_data node2"))
+                .contains("is not the copy that was claimed");
+        sh.await(WHERE, "node3 different");
+        sh.ok("belt volume move -y --accept-risk data-loss --no-copy shop_data node3");
+        assertRows(1001, "node3");
     }
 
     private void aKilledMoveLapses() throws InterruptedException {

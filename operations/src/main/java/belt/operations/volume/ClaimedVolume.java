@@ -9,7 +9,9 @@ import belt.core.BeltException;
 import belt.core.ClaimLabel;
 import belt.core.NaturalOrder;
 import belt.core.Nearest;
+import belt.model.NodeVolumes;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -95,6 +97,15 @@ public record ClaimedVolume(
                 : node.isEmpty()
                         ? "node removed"
                         : !reachable() ? "node down" : services.isEmpty() ? "unused" : "in use";
+    }
+
+    /// The same, or how the node's last report differs from the claim.
+    public String state(Map<String, NodeVolumes> reports) {
+        return claim.moving() || !reachable()
+                ? state()
+                : ClaimMismatch.find(claim, reports)
+                        .map(each -> each.name().toLowerCase(Locale.ROOT))
+                        .orElseGet(this::state);
     }
 
     public List<String> serviceNames() {

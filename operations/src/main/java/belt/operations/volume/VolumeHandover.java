@@ -88,6 +88,15 @@ public final class VolumeHandover {
     /// If the work fails, the tasks start again where they were. Otherwise this returns when the target has activated the copies, and
     /// the previous node has retained its own.
     public void run(Work work) throws InterruptedException {
+        for (ClaimedVolume replaced : commit(work)) {
+            retire(replaced);
+        }
+    }
+
+    /// As {@link #run}, but leaves the previous node's copies in place.
+    ///
+    /// @return the volumes that staged copies have replaced, with their previous claims
+    List<ClaimedVolume> commit(Work work) throws InterruptedException {
         context.interrupts().check();
         List<ClaimedVolume> current = readAgain();
         if (!services().isEmpty()) {
@@ -123,9 +132,9 @@ public final class VolumeHandover {
             VolumeIdentity copy = copies.get(volume.name());
             if (copy != null) {
                 awaitActivation(volume.name(), copy);
-                retire(volume);
             }
         }
+        return current.stream().filter(each -> copies.containsKey(each.name())).toList();
     }
 
     /// Whether a claim may name the staged copies. If so, they must not be discarded, even though {@link #run} has failed.
@@ -257,7 +266,7 @@ public final class VolumeHandover {
     }
 
     /// Has the previous node retain its copy. If it cannot, the copy stays in place, where no task starts on it.
-    void retire(ClaimedVolume volume) throws InterruptedException {
+    private void retire(ClaimedVolume volume) throws InterruptedException {
         ClaimSummary before = volume.claim();
         if (before.nodeId().equals(target.id()) || !volume.reachable()) {
             return;
@@ -266,6 +275,7 @@ public final class VolumeHandover {
             apis.changes(apis.of(NodeSelection.one(context, before.hostname())))
                     .disk(volume.name())
                     .retire(volume.name(), before.identity());
+            context.out().say(RetainedCopy.notice(volume.name(), before.hostname()));
         } catch (BeltException e) {
             context.out()
                     .warn(

@@ -6,7 +6,6 @@ import belt.client.NodeSummary;
 import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
-import belt.core.ClaimLabel;
 import belt.core.NaturalOrder;
 import belt.operations.invocation.Risks;
 import belt.operations.plan.PlannedChange;
@@ -78,8 +77,7 @@ public record VolumeMove(ClaimedVolume volume, String to) {
         return one.services().stream()
                 .anyMatch(service ->
                         java.util.stream.LongStream.rangeClosed(0, Math.max(1, service.desired()))
-                                .mapToObj(slot ->
-                                        ClaimLabel.volumes(service.labels(), service.name(), slot))
+                                .mapToObj(slot -> ClaimedVolume.usedBy(service, slot))
                                 .anyMatch(names ->
                                         names.contains(one.name())
                                                 && names.contains(other.name())));

@@ -7,6 +7,7 @@ public enum VolumeProblem implements ProblemCode {
     NOT_CLAIMED(
             "volume.not-claimed",
             "List the claimed volumes with belt volume ls, or claim this one in the compose file"),
+    NO_SUCH_COPY("volume.no-such-copy", "List the retained copies with belt volume ls --retained"),
     IN_USE("volume.in-use", "Stop what the message names, then run the command again"),
     CANNOT_MOVE(
             "volume.cannot-move",

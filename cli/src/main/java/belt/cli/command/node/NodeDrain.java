@@ -81,7 +81,10 @@ final class NodeDrain implements Command {
                                 .run(
                                         Progress.NONE,
                                         _ -> {
-                                            new VolumeMover(clusterContext).run(moves);
+                                            new VolumeMover(
+                                                            clusterContext,
+                                                            () -> call.progress("node drain"))
+                                                    .run(moves);
                                             new Evacuation(clusterContext, apis).drain(nodes);
                                             new ClaimReassigner(clusterContext, apis)
                                                     .runAndWait(guard.relocation().reassignments());

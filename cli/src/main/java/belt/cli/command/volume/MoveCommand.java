@@ -8,15 +8,25 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.node.NodeNames;
 import belt.cli.output.Result;
+import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.operations.api.NodeSelection;
 import belt.operations.cluster.ClusterContext;
+import belt.operations.invocation.RequestProblem;
 import belt.operations.invocation.Risk;
 import belt.operations.invocation.Risks;
 import belt.operations.plan.PlannedChange;
+import belt.operations.volume.ClaimMismatch;
 import belt.operations.volume.ClaimedVolume;
+import belt.operations.volume.RetainedCopy;
+import belt.operations.volume.VolumeHandover;
 import belt.operations.volume.VolumeMove;
 import belt.operations.volume.VolumeMover;
+import belt.operations.volume.VolumeRevert;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 
 /// `belt volume move`.
@@ -25,6 +35,10 @@ final class MoveCommand implements Command {
             Opt.flag("--no-copy")
                     .help("change only the claim: the tasks get what NODE has under that name");
 
+    private final Opt<List<String>> retained =
+            Opt.commaList("--retained", "ID")
+                    .help("bring back this retained copy on NODE instead of copying");
+
     @Override
     public Spec spec() {
         return Spec.of(
@@ -32,30 +46,45 @@ final class MoveCommand implements Command {
                         "volume move",
                         "Move a claimed volume and its tasks to another node")
                 .arguments("VOLUME NODE")
-                .options(noCopy)
+                .options(noCopy, retained)
                 .example(
                         "belt volume move shop_data node3",
                         "copies, stops its tasks, copies the rest, starts them")
                 .example("belt volume move --no-copy shop_data node3", "when its node is lost")
+                .example(
+                        "belt volume move --retained 3k9x0c1m7qaz shop_data node2",
+                        "undoes a move or restore")
                 .note(
-                        "The data travels over SSH through this machine. The other volumes of its tasks move too. If anything fails, the tasks"
-                                + " continue where they were.");
+                        "The data goes directly between the nodes if they can connect, otherwise through this machine. The other volumes of its"
+                                + " tasks move too. If the copy fails, the tasks continue where they were. The old data is kept for "
+                                + RetainedCopy.RETENTION
+                                + ".");
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
+        if (call.has(noCopy) && call.given(retained)) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE, "--no-copy and --retained cannot be used together");
+        }
         ClusterClient manager = call.apis().manager().client();
         List<ClaimedVolume> all = ClaimedVolume.list(manager);
-        ClaimedVolume volume = ClaimedVolume.require(all, call.argument(0));
+        ClaimedVolume volume = requireVolume(call, manager, all);
         NodeSummary node = NodeNames.require(manager, call.argument(1));
-        if (volume.claim().nodeId().equals(node.id())) {
+        List<ClaimedVolume> group = VolumeMove.together(all, volume);
+        boolean there = volume.claim().nodeId().equals(node.id());
+        if (!there || volume.claim().version() == 0) {
+            VolumeMove.requireFit(manager, group, node);
+        }
+        if (call.given(retained)) {
+            return revert(call, group, node);
+        }
+        if (call.has(noCopy)) {
+            return claim(call, there ? unsettled(call, group, node) : group, node);
+        }
+        if (there) {
             call.out().nothingToDo();
             return Exit.DONE;
-        }
-        List<ClaimedVolume> group = VolumeMove.together(all, volume);
-        VolumeMove.requireFit(manager, group, node);
-        if (call.has(noCopy)) {
-            return claim(call, volume, node);
         }
         List<VolumeMove> moves =
                 group.stream().map(each -> new VolumeMove(each, node.hostname())).toList();
@@ -69,41 +98,140 @@ final class MoveCommand implements Command {
                 .asking("Move volume " + volume.name() + " to " + node.hostname() + "?")
                 .run(() -> {
                     try (var _ = call.interrupts().during(call.again())) {
-                        new VolumeMover(ClusterContext.of(call.invocation(), call.cluster()))
+                        new VolumeMover(context(call), () -> call.progress("volume move"))
                                 .run(moves);
                     }
-                    group.forEach(each ->
-                            call.out()
-                                    .result(
-                                            Result.of("volume", each.name(), "moved"),
-                                            each.name()));
+                    printMoved(call, group);
                 });
     }
 
-    private static int claim(Call call, ClaimedVolume volume, NodeSummary node)
+    /// Without a copy to make, the volume need not have a claim yet: the operator chooses which node's content gets it.
+    private ClaimedVolume requireVolume(Call call, ClusterClient manager, List<ClaimedVolume> all) {
+        String name = call.argument(0);
+        if ((call.has(noCopy) || call.given(retained))
+                && all.stream().noneMatch(each -> each.name().equals(name))) {
+            ClaimedVolume volume =
+                    ClaimedVolume.unclaimed(
+                            manager, name, NodeNames.require(manager, call.argument(1)));
+            if (call.given(retained)
+                    || !volume.services().isEmpty()
+                    || manager.reportedVolumes().values().stream()
+                            .anyMatch(report -> report.find(name).isPresent())) {
+                return volume;
+            }
+        }
+        return ClaimedVolume.require(all, name);
+    }
+
+    /// The volumes whose content on their claims' own node has yet to be accepted.
+    private static List<ClaimedVolume> unsettled(
+            Call call, List<ClaimedVolume> group, NodeSummary node) throws InterruptedException {
+        ClusterClient manager = call.apis().manager().client();
+        boolean identities =
+                node.ready() && new VolumeHandover(context(call), group, node).supportsIdentities();
+        var unsettled = new ArrayList<ClaimedVolume>();
+        for (ClaimedVolume volume : group) {
+            ClaimSummary claim = volume.claim();
+            if (claim.version() == 0
+                    || (identities
+                            && (claim.identity() == null
+                                    || ClaimMismatch.findNow(
+                                                    claim,
+                                                    manager,
+                                                    call.apis()
+                                                            .of(
+                                                                    NodeSelection.one(
+                                                                            call.invocation(),
+                                                                            node.hostname())))
+                                            .isPresent()))) {
+                unsettled.add(volume);
+            }
+        }
+        return unsettled;
+    }
+
+    private static int claim(Call call, List<ClaimedVolume> volumes, NodeSummary node)
             throws InterruptedException {
-        String old = volume.claim().hostname();
+        if (volumes.isEmpty()) {
+            call.out().nothingToDo();
+            return Exit.DONE;
+        }
+        ClaimSummary before = volumes.getFirst().claim();
+        boolean there = before.nodeId().equals(node.id());
+        String change =
+                there
+                        ? "use what " + node.hostname() + " has under this name"
+                        : before.hostname() + " → " + node.hostname() + ", without its data";
+        String risk =
+                there
+                        ? "the tasks of volume "
+                                + names(volumes)
+                                + " get whatever "
+                                + node.hostname()
+                                + " has under that name, even if it is empty or outdated"
+                        : "the data of volume "
+                                + names(volumes)
+                                + " stays behind on "
+                                + before.hostname()
+                                + VolumeMove.findLoss(volumes).map(loss -> "; " + loss).orElse("");
+        return Execution.of(
+                        call, volumes, each -> PlannedChange.update("volume", each.name(), change))
+                .guarded(() -> Risks.accept(call.invocation(), risk, Risk.DATA_LOSS))
+                .run(() -> {
+                    try (var _ = call.interrupts().during(call.again())) {
+                        new VolumeMover(context(call)).claim(volumes, node);
+                    }
+                    printMoved(call, volumes);
+                });
+    }
+
+    private int revert(Call call, List<ClaimedVolume> group, NodeSummary node)
+            throws InterruptedException {
+        VolumeRevert revert =
+                VolumeRevert.plan(
+                        group, node, call.get(retained), RetainedCopy.list(context(call)));
         return Execution.of(
                         call,
-                        PlannedChange.update(
-                                "volume",
-                                volume.name(),
-                                old + " → " + node.hostname() + ", without its data"))
+                        revert.copies(),
+                        each ->
+                                PlannedChange.update(
+                                        "volume",
+                                        each.volume(),
+                                        "bring back copy "
+                                                + each.id()
+                                                + " on "
+                                                + node.hostname()
+                                                + ", from "
+                                                + each.metadata()
+                                                        .created()
+                                                        .truncatedTo(ChronoUnit.SECONDS)))
+                .showing(call.out()::announce)
                 .guarded(() ->
                         Risks.accept(
                                 call.invocation(),
-                                "the data of volume "
-                                        + volume.name()
-                                        + " stays behind on "
-                                        + old
-                                        + VolumeMove.findLoss(List.of(volume))
-                                                .map(loss -> "; " + loss)
-                                                .orElse(""),
+                                "the present data of volume "
+                                        + names(revert.volumes())
+                                        + " is replaced, and deleted after "
+                                        + RetainedCopy.RETENTION,
                                 Risk.DATA_LOSS))
                 .run(() -> {
-                    new VolumeMover(ClusterContext.of(call.invocation(), call.cluster()))
-                            .claim(volume, node);
-                    call.out().result(Result.of("volume", volume.name(), "moved"), volume.name());
+                    try (var _ = call.interrupts().during(call.again())) {
+                        revert.run(context(call));
+                    }
+                    printMoved(call, revert.volumes());
                 });
+    }
+
+    private static ClusterContext context(Call call) {
+        return ClusterContext.of(call.invocation(), call.cluster());
+    }
+
+    private static String names(List<ClaimedVolume> volumes) {
+        return Risks.named(volumes.stream().map(ClaimedVolume::name).toList());
+    }
+
+    private static void printMoved(Call call, List<ClaimedVolume> volumes) {
+        volumes.forEach(
+                each -> call.out().result(Result.of("volume", each.name(), "moved"), each.name()));
     }
 }

@@ -3,12 +3,17 @@ package belt.cli.command.volume;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
+import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.client.ClusterClient;
+import belt.model.NodeVolumes;
+import belt.operations.cluster.ClusterContext;
 import belt.operations.volume.BackupHealth;
+import belt.operations.volume.ClaimMismatch;
 import belt.operations.volume.ClaimedVolume;
+import belt.operations.volume.RetainedCopy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +22,13 @@ import java.util.function.Function;
 
 /// `belt volume ls`.
 final class VolumeLs implements Command {
+    private final Opt<Boolean> retained =
+            Opt.flag("--retained").help("list the copies that moves and restores have replaced");
+
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.SERVICES, "volume ls", "List the claimed volumes and their nodes")
+                .options(retained)
                 .example("belt volume ls", "where the data is, and which services stay with it")
                 .note(
                         "A compose file claims a volume with x-belt: {claim: true}. All volumes of one node: belt --host NODE docker volume ls.");
@@ -27,11 +36,20 @@ final class VolumeLs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        if (call.has(retained)) {
+            call.out()
+                    .list(
+                            RetainedTable.view(),
+                            RetainedCopy.list(
+                                    ClusterContext.of(call.invocation(), call.cluster())));
+            return Exit.DONE;
+        }
         ClusterClient manager = call.apis().manager().client();
         List<ClaimedVolume> volumes = ClaimedVolume.list(manager);
         Map<String, BackupHealth> backups =
                 BackupHealth.of(manager, volumes, call.io().clock().instant());
-        call.out().list(view(backups), volumes);
+        Map<String, NodeVolumes> reports = volumes.isEmpty() ? Map.of() : manager.reportedVolumes();
+        call.out().list(view(backups, reports), volumes);
         backups.values().stream()
                 .filter(each -> !each.problem().isEmpty())
                 .forEach(
@@ -39,14 +57,18 @@ final class VolumeLs implements Command {
         return Exit.DONE;
     }
 
-    private static View<ClaimedVolume> view(Map<String, BackupHealth> backups) {
+    private static View<ClaimedVolume> view(
+            Map<String, BackupHealth> backups, Map<String, NodeVolumes> reports) {
         Function<ClaimedVolume, Optional<BackupHealth>> backup =
                 each -> Optional.ofNullable(backups.get(each.name()));
         return View.<ClaimedVolume>of("volume", ClaimedVolume::name)
                 .column("NAME", ClaimedVolume::name)
                 .column("NODE", each -> each.claim().hostname())
-                .column("STATE", ClaimedVolume::state)
-                .tinted(each -> each.reachable() ? Tint.GOOD : Tint.BAD)
+                .column("STATE", each -> each.state(reports))
+                .tinted(each ->
+                        each.reachable() && ClaimMismatch.find(each.claim(), reports).isEmpty()
+                                ? Tint.GOOD
+                                : Tint.BAD)
                 .column("SERVICES", each -> String.join(", ", each.serviceNames()))
                 .column(
                         "LAST BACKUP",
@@ -55,7 +77,7 @@ final class VolumeLs implements Command {
                     var data = new LinkedHashMap<String, Object>();
                     data.put("name", each.name());
                     data.put("node", each.claim().hostname());
-                    data.put("state", each.state());
+                    data.put("state", each.state(reports));
                     data.put("services", each.serviceNames());
                     backup.apply(each).ifPresent(health -> data.put("backup", health.data()));
                     return data;

@@ -3,32 +3,45 @@ package belt.cli.command.volume;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.api.Apis;
 import belt.operations.api.NodeSelection;
+import belt.operations.cluster.ClusterContext;
 import belt.operations.invocation.Risk;
 import belt.operations.invocation.Risks;
 import belt.operations.plan.PlannedChange;
 import belt.operations.volume.ClaimedVolume;
+import belt.operations.volume.RetainedCopy;
 import belt.operations.volume.VolumeProblem;
 import java.util.List;
 
 /// `belt volume rm`.
 final class VolumeRm implements Command {
+    private final Opt<Boolean> retained =
+            Opt.flag("--retained").help("remove retained copies instead, given by ID or by volume");
+
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.SERVICES, "volume rm", "Remove claimed volumes with their data")
                 .arguments("VOLUME…")
+                .options(retained)
                 .example("belt volume rm shop_data", "after belt stack rm shop")
+                .example(
+                        "belt volume rm --retained shop_data",
+                        "frees the space of its retained copies")
                 .note(
-                        "Refused while a service claims it. Of a node that is down or gone only the claim is removed.");
+                        "Refused while a service claims it. Of a node that is down or gone only the claim is removed. Retained copies stay until they expire.");
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
+        if (call.has(retained)) {
+            return removeCopies(call);
+        }
         Apis apis = call.apis();
         List<ClaimedVolume> all = ClaimedVolume.list(apis.manager().client());
         List<ClaimedVolume> volumes =
@@ -70,6 +83,57 @@ final class VolumeRm implements Command {
                                         volume.name());
                     }
                 });
+    }
+
+    private static int removeCopies(Call call) throws InterruptedException {
+        List<RetainedCopy> all =
+                RetainedCopy.list(ClusterContext.of(call.invocation(), call.cluster()));
+        List<RetainedCopy> copies =
+                call.arguments().stream()
+                        .flatMap(word -> select(all, word).stream())
+                        .distinct()
+                        .toList();
+        for (RetainedCopy copy : copies) {
+            copy.requireRemovable(call.apis().manager().client());
+        }
+        return Execution.of(
+                        call,
+                        copies,
+                        each ->
+                                PlannedChange.remove(
+                                        "copy",
+                                        each.id(),
+                                        "of volume "
+                                                + each.volume()
+                                                + " on "
+                                                + each.node().hostname()))
+                .guarded(() ->
+                        Risks.accept(
+                                call.invocation(),
+                                "the data in "
+                                        + Risks.named(
+                                                copies.stream().map(RetainedCopy::id).toList())
+                                        + " is deleted",
+                                Risk.DATA_LOSS))
+                .run(() -> {
+                    Apis apis = call.apis();
+                    for (RetainedCopy copy : copies) {
+                        copy.requireRemovable(apis.manager().client());
+                        apis.changes(
+                                        apis.of(
+                                                NodeSelection.one(
+                                                        call.invocation(), copy.node().hostname())))
+                                .disk(copy.volume())
+                                .removeCopy(copy.volume(), copy.id());
+                        call.out().result(Result.of("copy", copy.id(), "removed"), copy.id());
+                    }
+                });
+    }
+
+    private static List<RetainedCopy> select(List<RetainedCopy> all, String volumeOrId) {
+        List<RetainedCopy> ofVolume =
+                all.stream().filter(each -> each.volume().equals(volumeOrId)).toList();
+        return ofVolume.isEmpty() ? List.of(RetainedCopy.require(all, volumeOrId)) : ofVolume;
     }
 
     private static void requireUnused(ClaimedVolume volume) {

@@ -199,7 +199,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
         ClaimReconciler.Outcome latest = outcome;
         return latest != null
                 && latest.reply().stored()
-                && latest.held().retained().isEmpty()
+                && !volumes.isExpiryDue()
                 && latest.failures().isEmpty()
                 && latest.reply().conflicts().isEmpty()
                 && latest.held().equals(volumes.list());

@@ -76,6 +76,11 @@ final class CopyStore {
         return copies;
     }
 
+    /// Whether it has neither copies nor remains of any.
+    boolean isEmpty() throws IOException {
+        return directories().isEmpty();
+    }
+
     /// Writes the metadata of a new copy. The caller supplies its data.
     Copy add(CopyMetadata metadata) throws IOException, InterruptedException {
         Path root = root();

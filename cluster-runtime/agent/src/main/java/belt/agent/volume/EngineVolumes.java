@@ -375,6 +375,12 @@ public final class EngineVolumes implements LocalVolumes {
     }
 
     @Override
+    public boolean isExpiryDue() throws InterruptedException {
+        return Objects.requireNonNull(nextExpiry.get()).passed()
+                && !locked("list the copies of volumes", () -> store().isEmpty());
+    }
+
+    @Override
     public void expire(Collection<VolumeClaim> claims) {
         Deadline due = Objects.requireNonNull(nextExpiry.get());
         if (!due.passed() || !nextExpiry.compareAndSet(due, Deadline.in(EXPIRY_INTERVAL))) {

@@ -26,4 +26,9 @@ public interface LocalVolumes {
     ///
     /// @param claims just received from the leader; they include all claims that name this node
     default void expire(Collection<VolumeClaim> claims) {}
+
+    /// Whether there are copies, and it is time to call {@link #expire}.
+    default boolean isExpiryDue() throws InterruptedException {
+        return false;
+    }
 }

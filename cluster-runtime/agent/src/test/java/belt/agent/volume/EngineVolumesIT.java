@@ -1,0 +1,207 @@
+package belt.agent.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import belt.agent.testing.PrivateEngine;
+import belt.core.BeltException;
+import belt.core.RandomId;
+import belt.model.InactiveCopy;
+import belt.model.LocalVolume;
+import belt.model.Meta;
+import belt.model.NodeId;
+import belt.model.VolumeClaim;
+import belt.model.VolumeIdentity;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Staged and retained copies on a real engine. Each test starts with a volume that has the identity `first`.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class EngineVolumesIT {
+    private final VolumeIdentity first = VolumeIdentity.create();
+    private final VolumeIdentity second = first.nextCopy();
+    private PrivateEngine docker;
+    private EngineVolumes volumes;
+    private String name;
+    private Path data;
+
+    @BeforeAll
+    void start() throws Exception {
+        docker = PrivateEngine.start(Files.createTempDirectory("belt-vol"));
+        volumes = new EngineVolumes(docker.engine, Clock.systemUTC());
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        if (docker != null) {
+            docker.stop();
+        }
+    }
+
+    @BeforeEach
+    void createVolume() throws Exception {
+        name = RandomId.next();
+        data = docker.engine.volumes().create(name, Map.of("stack", "shop"), Map.of()).mountpoint();
+        Files.writeString(data.resolve("file"), "first");
+        volumes.identify(name, first);
+    }
+
+    private void stageSecond() throws Exception {
+        Files.writeString(
+                Path.of(volumes.stage(name, second, Map.of()).directory(), "file"), "second");
+    }
+
+    private LocalVolume listed() throws InterruptedException {
+        return volumes.list().find(name).orElseThrow();
+    }
+
+    private List<InactiveCopy> copies() throws InterruptedException {
+        return volumes.copies().stream()
+                .filter(each -> each.metadata().volume().equals(name))
+                .toList();
+    }
+
+    private void pass(int days, VolumeIdentity claimed) throws InterruptedException {
+        var claims =
+                List.of(
+                        new VolumeClaim(
+                                name,
+                                Meta.NEW,
+                                new NodeId(RandomId.next()),
+                                "node1",
+                                false,
+                                claimed,
+                                false));
+        volumes.age(claims, Duration.ofDays(days));
+        volumes.age(claims, Duration.ZERO);
+    }
+
+    @Test
+    void activatesOnlyASealedCopyAndRetainsWhatItReplaces() throws Exception {
+        stageSecond();
+        assertThat(volumes.activate(name, second)).isFalse();
+        volumes.seal(name, second);
+        assertThat(volumes.activate(name, second)).isTrue();
+        assertThat(volumes.activate(name, second)).isTrue();
+        assertThat(volumes.activate(name, first)).isFalse();
+        assertThat(data.resolve("file")).hasContent("second");
+        assertThat(copies())
+                .singleElement()
+                .satisfies(
+                        copy -> assertThat(Path.of(copy.directory(), "file")).hasContent("first"));
+    }
+
+    @Test
+    void aRetainedCopySurvivesPruningAndReturnsUnderANewIdentity() throws Exception {
+        assertThatThrownBy(() -> volumes.retire(name, second))
+                .isInstanceOf(BeltException.Conflict.class);
+        volumes.retire(name, first);
+        assertThat(volumes.list().find(name)).isEmpty();
+        docker.restart();
+        docker.docker("volume", "prune", "-f");
+        assertThat(volumes.list().retained()).contains(name);
+        volumes.restage(name, copies().getFirst().id(), second);
+        volumes.discard(name, second);
+        assertThat(volumes.activate(name, second)).isTrue();
+        assertThat(data.resolve("file")).hasContent("first");
+        assertThat(docker.engine.volumes().find(name).orElseThrow().labels())
+                .containsEntry("stack", "shop");
+    }
+
+    /// A crash after the old data was renamed, with the old or already with the new identity file.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anInterruptedActivationHasNoIdentityUntilItIsRepeated(boolean newFile) throws Exception {
+        stageSecond();
+        volumes.seal(name, second);
+        volumes.retire(name, first);
+        docker.engine.volumes().create(name, Map.of(), Map.of());
+        new IdentityFile(newFile ? second : first, false).write(data);
+        assertThat(listed().identity()).isNull();
+        Files.delete(data);
+        assertThat(listed().identity()).isNull();
+        assertThat(volumes.activate(name, second)).isTrue();
+        assertThat(listed().identity()).isEqualTo(second);
+        assertThat(data.resolve("file")).hasContent("second");
+        assertThat(copies()).hasSize(1);
+    }
+
+    @Test
+    void aMountedVolumeIsNotReplaced() throws Exception {
+        stageSecond();
+        volumes.seal(name, second);
+        docker.docker(
+                "run",
+                "-d",
+                "--name",
+                name,
+                "--network",
+                "none",
+                "-v",
+                name + ":/data",
+                "busybox:local",
+                "sleep",
+                "600");
+        assertThatThrownBy(() -> volumes.activate(name, second))
+                .isInstanceOf(BeltException.Conflict.class);
+        assertThat(listed().identity()).isEqualTo(first);
+        docker.docker("rm", "-f", name);
+    }
+
+    @Test
+    void aSecondCopyReplacesAnIncompleteOneButNotASealedOne() throws Exception {
+        VolumeIdentity abandoned = first.nextCopy();
+        volumes.stage(name, abandoned, Map.of());
+        stageSecond();
+        assertThatThrownBy(() -> volumes.seal(name, abandoned))
+                .hasMessageContaining("another move");
+        volumes.seal(name, second);
+        volumes.stage(name, first.nextCopy(), Map.of());
+        pass(1, first);
+        assertThat(copies()).extracting(copy -> copy.metadata().staged()).containsExactly(second);
+        pass(365, second);
+        assertThat(volumes.activate(name, second)).isTrue();
+    }
+
+    @Test
+    void aRetainedCopyExpiresAfterSevenDaysInWhichNoClaimNamesIt() throws Exception {
+        volumes.retire(name, first);
+        pass(365, first);
+        pass(6, second);
+        Path directory = Path.of(copies().getFirst().directory());
+        assertThat(directory.resolve("file")).hasContent("first");
+        pass(1, second);
+        assertThat(copies()).isEmpty();
+        assertThat(directory).doesNotExist();
+    }
+
+    @Test
+    void aBindVolumeGetsAnIdentityButIsNotReplaced() throws Exception {
+        docker.engine
+                .volumes()
+                .create(
+                        "bound",
+                        Map.of(),
+                        Map.of("type", "none", "o", "bind", "device", data.toString()));
+        docker.engine
+                .volumes()
+                .create("memory", Map.of(), Map.of("type", "tmpfs", "device", "tmpfs"));
+        volumes.identify("bound", first);
+        assertThat(volumes.list().find("bound"))
+                .contains(new LocalVolume("bound", false, first, false));
+        assertThat(volumes.list().find("memory")).isEmpty();
+        assertThatThrownBy(() -> volumes.stage("bound", second, Map.of()))
+                .hasMessageContaining("options of its own");
+    }
+}
