@@ -15,7 +15,7 @@ public final class ClaimLabel {
     /// Lists the claimed volumes that a task and its replacement may have open at the same time.
     public static final String OVERLAP = "belt.claims.overlap";
 
-    /// Lists the volumes of {@link #NAME} that belt claimed by default. Only clients read it.
+    /// Lists the volumes of {@link #NAME} that belt claimed by default.
     public static final String DEFAULT = "belt.claims.default";
 
     private static final Pattern SLOT = Pattern.compile("\\{\\{-?\\s*\\.Task\\.Slot\\s*-?}}");

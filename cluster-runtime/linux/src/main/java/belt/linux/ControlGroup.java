@@ -141,7 +141,7 @@ public final class ControlGroup {
                 PseudoFile.write(folder.resolve("freezer.state"), "THAWED");
             } catch (IOException e) {
                 return; // a group of version 2, or one that was just removed: the caller tries
-                        // again
+                // again
             }
         }
     }

@@ -14,11 +14,11 @@ public record LocalVolume(
         return !empty && !superseded;
     }
 
-    /// Whether it is a later copy of the data set than the one that a claim names, as after a cluster was restored from an older backup.
+    /// Whether it replaced the copy that a claim names, as after a cluster was restored from an older backup.
     public boolean isNewerThan(VolumeClaim claim) {
         return !superseded
                 && identity != null
                 && claim.identity() != null
-                && identity.isNewerThan(claim.identity());
+                && identity.generation() > claim.identity().generation();
     }
 }

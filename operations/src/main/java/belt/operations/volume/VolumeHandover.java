@@ -65,24 +65,21 @@ public final class VolumeHandover {
         return nextIdentity(volume, volume.claim().identity());
     }
 
-    /// An identity that is newer than every known copy of a data set. After a cluster restore, nodes may be ahead of the claim.
+    /// An identity that is newer than every known copy of the volume. After a cluster restore, nodes may be ahead of the claim.
     ///
     /// @param origin any identity of the data set; null for a new data set
     public VolumeIdentity nextIdentity(ClaimedVolume volume, @Nullable VolumeIdentity origin)
             throws InterruptedException {
-        if (origin == null) {
-            return VolumeIdentity.create();
-        }
-        return Stream.concat(
+        VolumeIdentity next = origin == null ? VolumeIdentity.create() : origin.nextCopy();
+        return next.after(
+                Stream.concat(
                         Stream.ofNullable(volume.claim().identity()),
                         apis.manager().client().reportedVolumes().values().stream()
                                 .flatMap(report ->
                                         report
                                                 .find(volume.name())
                                                 .map(LocalVolume::identity)
-                                                .stream()))
-                .reduce(origin, (newest, other) -> other.isNewerThan(newest) ? other : newest)
-                .nextCopy();
+                                                .stream())));
     }
 
     /// If the work fails, the tasks start again where they were. Otherwise this returns when the target has activated the copies, and

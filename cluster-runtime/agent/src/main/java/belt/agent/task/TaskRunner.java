@@ -308,7 +308,9 @@ final class TaskRunner {
     private void admit(Controller starting) throws InterruptedException {
         try {
             around.volumes().admit(work, () -> reached(TaskState.STARTING, null));
-        } catch (BeltException.Refused e) {
+        } catch (BeltException.Unreachable e) {
+            throw e;
+        } catch (BeltException e) {
             starting.stop(); // it may have been started before beltd restarted
             throw e;
         }

@@ -130,6 +130,22 @@ public final class ClaimReconciler {
         }
     }
 
+    /// Makes an outdated copy a data set of its own when a task is about to write to it without a claim.
+    public void reopenUnclaimed(Outcome outcome, List<TaskVolume> volumes)
+            throws InterruptedException {
+        for (TaskVolume volume : volumes) {
+            if (volume.writable()
+                    && outcome.held()
+                            .find(volume.name())
+                            .filter(LocalVolume::superseded)
+                            .isPresent()
+                    && outcome.reply().claims().stream()
+                            .noneMatch(claim -> claim.volume().equals(volume.name()))) {
+                disk.identify(volume.name(), VolumeIdentity.create());
+            }
+        }
+    }
+
     /// @return whether the disk was changed
     private boolean apply(VolumeClaim claim, @Nullable LocalVolume own)
             throws InterruptedException {
@@ -149,11 +165,16 @@ public final class ClaimReconciler {
             disk.identify(claim.volume(), wanted);
             return true;
         }
-        if (own.identity() == null || own.superseded()) {
+        if (own.superseded() || (own.identity() == null && own.empty())) {
             return false;
         }
         LOG.info("volume {} was replaced by a copy on {}", claim.volume(), claim.hostname());
-        disk.markSuperseded(claim.volume(), own.identity());
+        VolumeIdentity replaced = own.identity();
+        if (replaced == null) {
+            replaced = VolumeIdentity.create();
+            disk.identify(claim.volume(), replaced);
+        }
+        disk.markSuperseded(claim.volume(), replaced);
         return true;
     }
 }

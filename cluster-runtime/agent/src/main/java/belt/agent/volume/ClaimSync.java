@@ -129,7 +129,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
             return Set.of();
         }
         // On a thread of its own: stopping the task must not interrupt a change on the disk.
-        var run = new FutureTask<>(() -> run(local));
+        var run = new FutureTask<>(() -> run(local, volumes));
         Thread.ofVirtual().name("volumes").start(run);
         try {
             return run.get().verify(volumes);
@@ -141,17 +141,20 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
     }
 
     /// Callers that arrive during one run share the next one.
-    private ClaimReconciler.Outcome run(LocalVolumes volumes) throws InterruptedException {
+    private ClaimReconciler.Outcome run(LocalVolumes volumes, List<TaskVolume> opening)
+            throws InterruptedException {
         long seen = runs.get();
+        var reconciler = new ClaimReconciler(node.get(), volumes, this::report);
         lock.lockInterruptibly();
         try {
             ClaimReconciler.Outcome latest = outcome;
             if (latest == null || runs.get() == seen) {
                 runs.incrementAndGet();
                 outcome = null;
-                latest = new ClaimReconciler(node.get(), volumes, this::report).reconcile();
+                latest = reconciler.reconcile();
                 outcome = latest;
             }
+            reconciler.reopenUnclaimed(latest, opening);
             return latest;
         } finally {
             lock.unlock();
@@ -211,7 +214,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
                 .start(() -> {
                     try {
                         if (needed.holds()) {
-                            run(volumes);
+                            run(volumes, List.of());
                         }
                     } catch (BeltException.Unreachable e) {
                         LOG.debug("volumes are not reported yet: {}", e.getMessage());

@@ -2,6 +2,7 @@ package belt.control.dispatcher;
 
 import belt.api.Message;
 import belt.api.Protocol;
+import belt.control.volume.VolumeLocations;
 import belt.control.volume.VolumeReports;
 import belt.core.RandomId;
 import belt.model.Cluster;
@@ -10,6 +11,7 @@ import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.Task;
 import belt.model.TaskId;
+import belt.model.TaskState;
 import belt.store.Change;
 import belt.store.Proposer;
 import belt.store.Store;
@@ -296,12 +298,20 @@ public final class Dispatcher implements AutoCloseable {
         }
         if (after == null) {
             session.withdraw(known);
-        } else if (!drain.holds(before, after)) {
+        } else if (isRemovedWriter(after, view) || !drain.holds(before, after)) {
             session.assign(after, view);
         }
         if (session.hasNews()) {
             news.add(session);
         }
+    }
+
+    /// The node must learn of this stop before it is assigned a successor under another service name.
+    private static boolean isRemovedWriter(Task task, View view) {
+        return task.desired() == TaskState.REMOVE
+                && VolumeLocations.volumesOf(view, task).stream()
+                        .anyMatch(each -> each.isExclusive() && view.claim(each.name()).isPresent())
+                && view.service(task.serviceId()).isEmpty();
     }
 
     private boolean nodeChanged(@Nullable Node before, @Nullable Node after) {

@@ -8,7 +8,6 @@ import belt.model.NodeVolumes;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.VolumeClaim;
-import belt.model.VolumeIdentity;
 import belt.model.backup.BackupStatus;
 import belt.store.Action;
 import belt.store.Proposer;
@@ -89,7 +88,9 @@ public final class ClaimOps {
         if (before != null && there != null && continues(before, node, there)) {
             return fresh.withIdentity(Objects.requireNonNull(there.identity()));
         }
-        return view.supportsResources() ? fresh.adoptingAs(VolumeIdentity.create()) : fresh;
+        return view.supportsResources()
+                ? fresh.adoptingAs(VolumeLocations.newIdentity(view, change.volume()))
+                : fresh;
     }
 
     /// @throws belt.core.BeltException.Conflict as {@link #put}
@@ -112,7 +113,14 @@ public final class ClaimOps {
                 .map(held ->
                         new NodeVolumes(
                                 held.volumes().stream()
-                                        .filter(each -> !each.name().equals(claim.volume()))
+                                        .map(each ->
+                                                each.name().equals(claim.volume())
+                                                        ? new LocalVolume(
+                                                                each.name(),
+                                                                each.empty(),
+                                                                each.identity(),
+                                                                true)
+                                                        : each)
                                         .toList(),
                                 held.retained(),
                                 held.paths()))
@@ -139,7 +147,7 @@ public final class ClaimOps {
         return true;
     }
 
-    /// Whether a copy is a later one of the claimed data set, or the claimed copy itself on a machine that has joined again with another id.
+    /// Whether a copy is a later one than the claim names, or the claimed copy itself on a machine that has joined again with another id.
     private static boolean continues(VolumeClaim claim, Node node, LocalVolume copy) {
         return copy.isNewerThan(claim)
                 || (!claim.node().equals(node.id())

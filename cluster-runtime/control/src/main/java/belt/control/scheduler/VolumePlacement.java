@@ -5,6 +5,7 @@ import belt.control.volume.VolumeLocations;
 import belt.core.Constraint;
 import belt.model.Node;
 import belt.model.NodeId;
+import belt.model.NodeVolumes;
 import belt.model.Service;
 import belt.model.ServiceSpec;
 import belt.model.Task;
@@ -17,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
@@ -159,6 +161,7 @@ final class VolumePlacement {
                 VolumeLocations.volumesOf(view, before).stream()
                         .map(TaskVolume::name)
                         .filter(data::contains)
+                        .filter(volume -> mayHaveData(view, before, volume))
                         .findFirst();
         int node = table.indexOf(before.nodeId());
         // On one node, the two tasks of a start-first update would write to the same files.
@@ -173,6 +176,13 @@ final class VolumePlacement {
                                 && (!before.state().terminal()
                                         || Filter.hasRoom(table, node, need)));
         return stays ? onlyOn(node, kept.get(), List.of()) : new Decision.Anywhere();
+    }
+
+    /// The spec does not reveal that an external volume is a network file system, but the node's report does.
+    private static boolean mayHaveData(View view, Task before, String volume) {
+        NodeId node = Objects.requireNonNull(before.nodeId());
+        return view.resource(NodeVolumes.KIND, node.value()).isEmpty()
+                || view.copies(volume).containsKey(node);
     }
 
     /// For a service that was scaled to zero, or removed and created again.

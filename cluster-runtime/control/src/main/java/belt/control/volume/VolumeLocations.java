@@ -10,6 +10,7 @@ import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.TaskVolume;
 import belt.model.VolumeClaim;
+import belt.model.VolumeIdentity;
 import belt.store.View;
 import java.util.Comparator;
 import java.util.List;
@@ -163,6 +164,16 @@ public final class VolumeLocations {
                                     pickCommand(volume, "NODE")));
         }
         return Optional.empty();
+    }
+
+    /// The identity of a new data set that replaces every known copy of a volume.
+    public static VolumeIdentity newIdentity(View view, String volume) {
+        return VolumeIdentity.create()
+                .after(
+                        Stream.concat(
+                                view.claim(volume).map(VolumeClaim::identity).stream(),
+                                view.copies(volume).values().stream()
+                                        .flatMap(each -> Stream.ofNullable(each.identity()))));
     }
 
     /// Explains why a volume cannot be claimed.

@@ -95,7 +95,7 @@ public final class VolumeReports {
         }
         return Optional.of(
                 onDisk == null
-                        ? claim.adoptingAs(VolumeIdentity.create())
+                        ? claim.adoptingAs(VolumeLocations.newIdentity(view, claim.volume()))
                         : claim.withIdentity(onDisk));
     }
 

@@ -23,6 +23,7 @@ import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.UpdateOrder;
 import belt.model.VolumeClaim;
+import belt.model.VolumeIdentity;
 import belt.store.Action;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +72,11 @@ class VolumePlacementTest {
     }
 
     private void reportData(NodeId node) {
-        var held = new NodeVolumes(List.of(new LocalVolume("data", false, null, false)), List.of());
+        report(node, new LocalVolume("data", false, null, false));
+    }
+
+    private void report(NodeId node, LocalVolume... volumes) {
+        var held = new NodeVolumes(List.of(volumes), List.of());
         new VolumeReports(cluster.store, cluster.log)
                 .receive(node, new Message.VolumeReport(1, held))
                 .join();
@@ -213,5 +218,50 @@ class VolumePlacementTest {
                 .isEqualTo(expected);
         cluster.alive.add(node);
         assertThat(places(db)).containsExactly(node);
+    }
+
+    @Test
+    void anOlderClientDoesNotReleaseADefaultClaim() {
+        ServiceId db =
+                services.create(
+                        spec("db", Map.of(ClaimLabel.NAME, "data", ClaimLabel.DEFAULT, "data")));
+        places(db);
+        update(db, spec("db", Map.of()));
+        assertThat(claim()).isPresent();
+    }
+
+    @Test
+    void aRestoredClaimDoesNotStartTasksWhileAnotherDataSetHasReplacedIt() {
+        claims.put(
+                List.of(
+                        new ClaimChange(
+                                "data", 0, nodes.get(0), false, VolumeIdentity.create(), false)));
+        VolumeClaim backedUp = claim().orElseThrow();
+        claims.put(
+                List.of(
+                        new ClaimChange(
+                                "data",
+                                backedUp.meta().version(),
+                                nodes.get(1),
+                                false,
+                                null,
+                                true)));
+        report(
+                nodes.get(1),
+                new LocalVolume("data", false, claim().orElseThrow().identity(), false));
+        cluster.propose(new Action.PutClaim(backedUp, Action.ANY_VERSION));
+        ServiceId db = services.create(spec("db", CLAIM));
+        assertThat(places(db)).isEmpty();
+        assertThat(errors(db)).anyMatch(text -> text.contains("--no-copy data node2"));
+    }
+
+    @Test
+    void aVolumeThatIsNotOnTheNodesDiskDoesNotHoldATask() {
+        nodes.forEach(this::report);
+        ServiceId db = services.create(spec("db", Map.of()));
+        NodeId first = places(db).getFirst();
+        cluster.availability(first, Availability.PAUSE);
+        update(db, Specs.release(spec("db", Map.of()), "v2", UpdateOrder.STOP_FIRST));
+        assertThat(places(db)).hasSize(1).doesNotContain(first);
     }
 }

@@ -6,6 +6,7 @@ import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.ops.ClaimOps;
 import belt.control.ops.ServiceOps;
+import belt.control.volume.VolumeLocations;
 import belt.core.BeltException;
 import belt.core.ClaimLabel;
 import belt.model.Availability;
@@ -272,7 +273,8 @@ final class DataSimulation {
                             claim,
                             claim.meta().version(),
                             target,
-                            VolumeIdentity.create(),
+                            cluster.store.read(
+                                    view -> VolumeLocations.newIdentity(view, claim.volume())),
                             snapshot);
                 });
     }
