@@ -151,4 +151,19 @@ class DefaultClaimsTest {
         assertThat(nodes.api().requireService("shop_a").spec()).isEqualTo(before);
         assertThat(nodes.api().claims()).isEmpty();
     }
+
+    @Test
+    void aClaimIsReassignedOnlyAfterItsServiceIsUpdated() throws IOException {
+        String file = SHARED.formatted("node.role==worker", "node.role==worker", "");
+        deploy(0, file, "");
+        String first = holder();
+        String moved = file.replace("worker", "manager");
+        deploy(
+                2,
+                moved.replace("QUICK", "QUICK, labels: {belt.claims.overlap: a/b}"),
+                "--accept-risk data-loss");
+        assertThat(holder()).isEqualTo(first);
+        deploy(0, moved, "--accept-risk data-loss");
+        assertThat(nodeOf("shop_b")).isEqualTo(holder()).isNotEqualTo(first);
+    }
 }

@@ -114,7 +114,7 @@ public record ClaimPlan(
                     mount -> checks.requireNoPredecessor(service, mount, request.others(state)));
             if (!exclusive.isEmpty() && startsFirst(service)) {
                 String volume = exclusive.getFirst().volume();
-                if (state.preventsOverlap()) {
+                if (state.enforcesClaims()) {
                     steps.add(new StackStep.StopFirst(service.service(), volume));
                 } else {
                     notices.add(

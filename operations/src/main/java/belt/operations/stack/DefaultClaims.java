@@ -97,7 +97,8 @@ final class DefaultClaims {
                 enabled
                         ? findObstacle(name, users, claimed)
                         : Optional.of("its services were first deployed without default claims");
-        boolean staysClaimed = state.isClaimed(name) && !request.releases(name, state);
+        boolean staysClaimed =
+                state.enforcesClaims() && state.isClaimed(name) && !request.releases(name, state);
         boolean pinned = users.size() == 1 && isPinned(users.getFirst());
         if (obstacle.isPresent() && !staysClaimed && !pinned) {
             notices.add(

@@ -12,6 +12,7 @@ import belt.core.schedule.Schedule;
 import belt.operations.plan.PlannedChange;
 import belt.operations.relocation.Forecast;
 import belt.operations.relocation.Relocation;
+import belt.operations.relocation.ServiceVolumes;
 import belt.operations.service.Dependency;
 import belt.operations.volume.BackupJob;
 import java.util.ArrayList;
@@ -402,5 +403,27 @@ public record StackPlan(String stack, List<StackStep> steps) {
                                                 .anyMatch(spec ->
                                                         spec.has("Labels", BackupJob.LABEL)))
                         .toList());
+    }
+
+    /// The step after which claims go to their new node: the last one that deploys a service with their volumes, or an earlier one if the plan
+    /// waits for such a service in between.
+    ///
+    /// @return empty if the claims need not wait for any step
+    public Optional<StackStep> findStepBefore(Relocation.Reassignment reassignment) {
+        StackStep last = null;
+        var users = new HashSet<>(reassignment.services());
+        for (StackStep step : steps) {
+            if (step instanceof StackStep.Await wait
+                    && users.contains(wait.dependency().service())) {
+                break;
+            }
+            if (spec(step)
+                    .map(ServiceVolumes::new)
+                    .anyMatch(service -> reassignment.volumes().stream().anyMatch(service::uses))) {
+                last = step;
+                users.add(step.planned().name());
+            }
+        }
+        return Optional.ofNullable(last);
     }
 }

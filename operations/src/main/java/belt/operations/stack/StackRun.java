@@ -12,16 +12,19 @@ import belt.operations.api.ApiChanges;
 import belt.operations.api.Apis;
 import belt.operations.image.ImageProblem;
 import belt.operations.invocation.Invocation;
+import belt.operations.relocation.Relocation;
 import belt.operations.service.Convergence;
 import belt.operations.service.Dependency;
 import belt.operations.service.JobStart;
 import belt.operations.service.ResourceKind;
 import belt.operations.volume.BackupJob;
+import belt.operations.volume.ClaimReassigner;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Carries a stack's plan out. If the cluster refuses an object, everything that this run made is removed, so that a
 /// new stack exists completely or not at all.
@@ -48,6 +51,12 @@ public final class StackRun {
 
     /// @throws BeltException.InvalidInput if a secret has other content in the cluster, or the cluster refuses an object
     public void run(StackPlan plan) throws InterruptedException {
+        run(plan, List.of());
+    }
+
+    /// @param reassignments each is carried out once its services are deployed, so that a failure before that leaves them with their data
+    public void run(StackPlan plan, List<Relocation.Reassignment> reassignments)
+            throws InterruptedException {
         if (plan.specs().stream().anyMatch(spec -> Route.anyIn(spec.textMap("Labels")))) {
             StackRoutes.requireManagers(manager().client().nodes());
         }
@@ -67,6 +76,12 @@ public final class StackRun {
                 } else {
                     run(step, made);
                 }
+                new ClaimReassigner(invocation, apis)
+                        .run(
+                                reassignments.stream()
+                                        .filter(each ->
+                                                plan.findStepBefore(each).equals(Optional.of(step)))
+                                        .toList());
             }
         } catch (BeltException.InvalidInput
                 | BeltException.Conflict

@@ -116,8 +116,8 @@ public record VolumeState(
         return managers().allMatch(NodeSummary::knowsRoutes);
     }
 
-    /// Whether the cluster keeps a task and its replacement from having a claimed volume open together.
-    boolean preventsOverlap() {
+    /// Whether a stored claim binds services without the label, and keeps a task and its replacement apart.
+    boolean enforcesClaims() {
         return managers().allMatch(NodeSummary::knowsVolumes);
     }
 

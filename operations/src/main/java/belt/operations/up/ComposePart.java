@@ -15,6 +15,7 @@ import belt.operations.file.Compose;
 import belt.operations.file.FileProblem;
 import belt.operations.invocation.Invocation;
 import belt.operations.plan.PlannedChange;
+import belt.operations.relocation.Relocation;
 import belt.operations.stack.ClaimPlan;
 import belt.operations.stack.FileVersions;
 import belt.operations.stack.Images;
@@ -301,12 +302,15 @@ public final class ComposePart {
     }
 
     /// Brings the stack to what the files say.
-    public void run(Apis apis) throws InterruptedException {
+    ///
+    /// @param reassignments of the claims of services that it deploys
+    public void run(Apis apis, List<Relocation.Reassignment> reassignments)
+            throws InterruptedException {
         if (builds.isPresent()) {
             builds.get().run(apis);
         }
         for (StackPlan plan : compared(apis)) {
-            new StackRun(invocation, apis, logins).run(plan);
+            new StackRun(invocation, apis, logins).run(plan, reassignments);
         }
     }
 

@@ -7,6 +7,7 @@ import belt.operations.cluster.ClusterContext;
 import belt.operations.clusterfile.ClusterFile;
 import belt.operations.doctor.JoinCheck;
 import belt.operations.operation.OperationRecorder;
+import belt.operations.relocation.Relocation;
 import belt.operations.service.Convergence;
 import belt.operations.volume.ClaimReassigner;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ public record UpRounds(
 
     private void apply(Comparison agreed, Apis apis) throws InterruptedException {
         if (agreed.stacksFirst()) {
-            compose.run(apis);
+            compose.run(apis, List.of());
         }
         if (!agreed.steps().isEmpty()) {
             try (Progress progress = display.get()) {
@@ -82,9 +83,19 @@ public record UpRounds(
                                         .run(agreed.steps()));
             }
         }
-        new ClaimReassigner(clusterContext, apis).run(agreed.risks().relocation().reassignments());
+        List<Relocation.Reassignment> reassignments = agreed.risks().relocation().reassignments();
+        new ClaimReassigner(clusterContext, apis)
+                .run(
+                        reassignments.stream()
+                                .filter(each ->
+                                        agreed.stacksFirst()
+                                                || agreed.stacks().stream()
+                                                        .allMatch(stack ->
+                                                                stack.findStepBefore(each)
+                                                                        .isEmpty()))
+                                .toList());
         if (!agreed.stacks().isEmpty()) {
-            compose.run(apis);
+            compose.run(apis, reassignments);
         }
     }
 

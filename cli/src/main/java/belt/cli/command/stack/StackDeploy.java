@@ -119,9 +119,11 @@ final class StackDeploy implements Command {
                 .guarded(guard::confirmUpdate)
                 .run(() -> {
                     builds.run(apis);
-                    guard.reassignClaims();
+
                     new StackRun(call.invocation(), apis, logins)
-                            .run(plan.builds() ? planner.get() : plan);
+                            .run(
+                                    plan.builds() ? planner.get() : plan,
+                                    guard.relocation().reassignments());
                     finish(call, apis, wanted, plan);
                 });
     }
