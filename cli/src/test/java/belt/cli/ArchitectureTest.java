@@ -157,6 +157,8 @@ class ArchitectureTest extends ArchitectureContract {
                     "hasContent",
                     "claims",
                     "reportedVolumes",
+                    "surveyVolumes",
+                    "findTrial",
                     "findVolume",
                     "containersWith",
                     "backup",

@@ -131,7 +131,6 @@ final class CommandLines {
                     cluster rm prod
                     cluster backup demo.backup
                     cluster restore saved.backup node3
-                    cluster resume
                     init node3
                     join node3
                     swarm join node1 node3
@@ -191,7 +190,6 @@ final class CommandLines {
                     stack rm old
                     image push --archive shop.yaml shop:1
                     image pull nginx:1
-                    image rm shop:9
                     machine create -d fake --bare box
                     machine env --docker-context box node1
                     machine kill node2
@@ -206,6 +204,8 @@ final class CommandLines {
                     Kind.PLANS_FOR_MACHINES,
                     """
                     cluster autoscale
+                    cluster resume
+                    image rm shop:9
                     bench run --fail-over
                     up new.yaml
                     up demo.yaml

@@ -62,7 +62,13 @@ class OtherClientsIT {
         theSameFileChangesNothing();
         dockerPyKeepsLabels();
         labelsCanBeRemoved();
+        anOlderBeltKeepsDefaultClaims();
 
+        Files.writeString(
+                cluster.folder().resolve("compose.yaml"),
+                "{version: '3.9', services: {renamed: {image: hello}}}");
+        run(DEPLOY);
+        assertThat(specs()).containsOnlyKeys("shop_renamed", "shop_data-backup");
         run("docker stack rm shop");
         assertThat(specs()).isEmpty();
     }
@@ -117,6 +123,20 @@ class OtherClientsIT {
                 cluster.folder().resolve("compose.yaml"), COMPOSE.replaceAll(" *routes:.*\n", ""));
         cluster.belt("stack deploy -d --resolve-image never -c compose.yaml shop");
         assertThat(labels("shop_web")).doesNotContainKey("belt.route.1.host");
+    }
+
+    private void anOlderBeltKeepsDefaultClaims() throws Exception {
+        run(
+                """
+                /usr/bin/python3 - <<'END'
+                import docker, os
+                api = docker.APIClient(os.environ["DOCKER_HOST"], user_agent="belt")
+                task = {"ContainerSpec": {"Image": "hello"}}
+                api.create_service(task, name="old", labels={"belt.claims": "a,b", "belt.claims.default": "a"})
+                api.update_service("old", api.inspect_service("old")["Version"]["Index"], task, name="old", labels={})
+                END
+                """);
+        assertThat(labels("old")).isEqualTo(Map.of("belt.claims", "a", "belt.claims.default", "a"));
     }
 
     private Map<String, String> labels(String service) {

@@ -22,7 +22,7 @@ class TrialRestoreTest {
 
     private void backUp() {
         cluster.belt(
-                "service create -d --name report --mode replicated-job --label belt.schedule=@yearly hello");
+                "service create -d --name report --mode replicated-job --label belt.schedule=@yearly --label belt.backup-of=data hello");
         withPassphrase("cluster backup demo.backup");
     }
 
@@ -34,6 +34,8 @@ class TrialRestoreTest {
                 .contains("are suspended (report)", "belt cluster resume");
         assertThat(cluster.belt("--host node6 why report").out)
                 .contains("suspended", "trial restore");
+        assertThat(cluster.belt(6, "--host node6 service update -d --force report").err)
+                .contains("backups are suspended");
         assertThat(cluster.belt("--host node6 cluster resume").out).contains("demo has resumed");
         assertThat(cluster.belt("--host node6 why report").out).doesNotContain("suspended");
         assertThat(cluster.belt("--host node6 cluster resume").out).contains("nothing to do");

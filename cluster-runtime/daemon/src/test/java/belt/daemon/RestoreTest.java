@@ -32,6 +32,7 @@ class RestoreTest {
     void aClusterContinuesFromItsBackupOnAnotherMachine() {
         one.init();
         TestNode two = cluster.addWorker();
+        Await.until("its report", () -> one.api().reportedVolumes().containsKey(two.id()));
         byte[] backup = one.api().backup();
         Cluster before = cluster(one);
         two.stop();
@@ -39,6 +40,7 @@ class RestoreTest {
 
         TestNode three = cluster.add();
         three.api().restore(backup, false);
+        assertThat(three.api().reportedVolumes()).doesNotContainKey(two.id());
 
         assertThat(three.membership().identity().get().clusterId()).isEqualTo(before.id().value());
         assertThat(known(three, one.id()).role()).isEqualTo(Role.WORKER);

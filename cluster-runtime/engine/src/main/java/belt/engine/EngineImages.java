@@ -1,6 +1,7 @@
 package belt.engine;
 
 import belt.core.BeltException;
+import belt.core.Secret;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -16,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The images of an engine. Archives pass as streams, whatever their size.
 public final class EngineImages {
@@ -34,19 +35,7 @@ public final class EngineImages {
         T read(InputStream archive) throws IOException;
     }
 
-    /// What a registry says about an image.
-    public enum RegistryAnswer {
-        PRESENT,
-        LOGIN_REQUIRED,
-        /// The registry does not have the image, or does not answer.
-        UNAVAILABLE
-    }
-
     private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(10);
-
-    /// Engines report some of these with status 500, so only the text identifies them.
-    private static final Pattern LOGIN_REQUIRED =
-            Pattern.compile("(?i)unauthorized|denied:|no basic auth credentials|403 Forbidden");
 
     private final EngineApi api;
 
@@ -201,17 +190,23 @@ public final class EngineImages {
         return names(api.get("/images/" + id + "/json").path("RootFS").path("Layers"));
     }
 
-    /// Asks a registry for an image, without credentials.
+    /// Whether a registry confirms that it has an image; false also if it refuses the request or does not answer.
     ///
     /// @param reference `repository@digest`
-    public RegistryAnswer askRegistry(String reference) throws InterruptedException {
+    /// @param login as in `X-Registry-Auth`; null if none
+    public boolean isInRegistry(String reference, @Nullable Secret login)
+            throws InterruptedException {
+        Map<String, String> headers =
+                login == null ? Map.of() : Map.of("X-Registry-Auth", login.reveal());
         try {
-            api.within(REGISTRY_TIMEOUT, () -> api.get("/distribution/" + reference + "/json"));
-            return RegistryAnswer.PRESENT;
-        } catch (BeltException e) {
-            return LOGIN_REQUIRED.matcher(String.valueOf(e.getMessage())).find()
-                    ? RegistryAnswer.LOGIN_REQUIRED
-                    : RegistryAnswer.UNAVAILABLE;
+            return api.within(
+                    REGISTRY_TIMEOUT,
+                    () -> {
+                        api.stream("GET", "/distribution/" + reference + "/json", headers).close();
+                        return true;
+                    });
+        } catch (BeltException _) {
+            return false;
         }
     }
 

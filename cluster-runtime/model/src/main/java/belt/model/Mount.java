@@ -41,6 +41,10 @@ public record Mount(
         return SYSTEM_PATH.matcher(path).matches();
     }
 
+    public static boolean isNetworkFileSystem(String type) {
+        return !type.equals("tmpfs") && NOT_ON_DISK.matcher(type).matches();
+    }
+
     /// Whether a container can leave data on its node through this mount.
     public boolean mayHoldData() {
         return isNamedVolume() || (type.equals("bind") && !readOnly && !isSystemPath(source));

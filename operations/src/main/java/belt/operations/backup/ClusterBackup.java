@@ -85,7 +85,7 @@ public final class ClusterBackup {
     /// Checks whether a machine may continue a cluster, and asks if managers of the cluster in use still work: belt would
     /// take both for one.
     ///
-    /// @return whether such a manager answered
+    /// @return whether such a manager may still be running
     /// @throws BeltException.Conflict if the machine is in a cluster
     public boolean checkRestore(Machine machine) throws InterruptedException {
         Apis apis = Apis.of(context);
@@ -105,17 +105,17 @@ public final class ClusterBackup {
                         .filter(Apis.Reached::manager)
                         .findFirst()
                         .map(manager -> manager.machine().name() + " is a manager and works");
-        (rival.isPresent() ? rival : findDoubt())
-                .ifPresent(fact ->
-                        Risks.accept(
-                                context,
-                                fact
-                                        + ": "
-                                        + context.cluster().name()
-                                        + " would then be two clusters, and a command might change either;"
-                                        + " use a machine in a cluster of its own (belt cluster new)",
-                                Risk.DATA_LOSS));
-        return rival.isPresent();
+        Optional<String> original = rival.isPresent() ? rival : findDoubt();
+        original.ifPresent(fact ->
+                Risks.accept(
+                        context,
+                        fact
+                                + ": "
+                                + context.cluster().name()
+                                + " would then be two clusters, and a command might change either;"
+                                + " use a machine in a cluster of its own (belt cluster new)",
+                        Risk.DATA_LOSS));
+        return original.isPresent();
     }
 
     /// A machine that runs and is silent may be a slow manager, or a locked one.

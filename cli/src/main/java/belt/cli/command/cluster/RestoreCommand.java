@@ -35,7 +35,7 @@ final class RestoreCommand implements Command {
                 .note(
                         "Addresses may be others than before. The former nodes stay in the list, managers as workers: belt node rm removes those that are gone.")
                 .note(
-                        "A restore is also a trial if the backup is from another cluster, or if a manager of this one still answers. belt cluster resume ends a trial.");
+                        "A restore is also a trial if the backup is from another cluster, or if a manager of this one may still be running. belt cluster resume ends a trial.");
     }
 
     @Override

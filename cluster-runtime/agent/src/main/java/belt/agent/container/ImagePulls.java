@@ -77,7 +77,7 @@ final class ImagePulls {
             } else {
                 engine.pull(spec.image(), spec.credentials());
                 if (own != null) {
-                    own.recordPull(spec.image());
+                    own.recordPull(spec.image(), spec.credentials());
                 }
             }
         } catch (BeltException e) {

@@ -46,7 +46,7 @@ final class ImageCollector {
             ImageOrigins origins,
             Path folder) {
         this.origins = origins;
-        this.sources = new ImageSources(origins, engine.images()::askRegistry);
+        this.sources = new ImageSources(origins, engine.images()::isInRegistry);
         this.engine = engine;
         this.store = store;
         this.leader = leader;

@@ -2,6 +2,7 @@ package belt.agent.image;
 
 import belt.core.AtomicFile;
 import belt.core.BeltException;
+import belt.core.Secret;
 import belt.core.codec.MalformedException;
 import belt.core.codec.RecordCodec;
 import belt.core.image.ClusterImage;
@@ -11,20 +12,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Records which images of the engine belt has pulled or built, with one file for each. The engine cannot tell them from images that
 /// were loaded by hand. Losing a record only means that the image is kept.
-record ImageOrigins(Path folder) {
+final class ImageOrigins {
     private static final Logger LOG = LoggerFactory.getLogger(ImageOrigins.class);
     private static final RecordCodec<Origin> CODEC = RecordCodec.of(Origin.class);
     private static final Pattern BUILD_STEP = Pattern.compile(" ---> ([0-9a-f]{12})\\s*");
@@ -35,12 +39,31 @@ record ImageOrigins(Path folder) {
         static final Origin BUILD = new Origin("");
     }
 
-    /// A reference without its tag and digest.
-    static String repository(String reference) {
-        return reference.replaceFirst("@.*", "").replaceFirst(":[^:/]*$", "");
+    private final Path folder;
+
+    /// The credentials of the latest pull from each repository. They are never written to disk here.
+    private final Map<String, Secret> logins = new ConcurrentHashMap<>();
+
+    ImageOrigins(Path folder) {
+        this.folder = folder;
     }
 
-    void pulled(String id, String reference) {
+    @Nullable Secret login(String reference) {
+        return logins.get(repository(reference));
+    }
+
+    /// A reference without its tag and digest, spelled as the engine lists it.
+    static String repository(String reference) {
+        return reference
+                .replaceFirst("^(docker\\.io/)?(library/)?", "")
+                .replaceFirst("@.*", "")
+                .replaceFirst(":[^:/]*$", "");
+    }
+
+    void pulled(String id, String reference, @Nullable Secret login) {
+        if (login != null) {
+            logins.put(repository(reference), login);
+        }
         write(id, new Origin(repository(reference)));
     }
 

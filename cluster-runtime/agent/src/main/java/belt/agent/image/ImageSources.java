@@ -1,6 +1,7 @@
 package belt.agent.image;
 
 import belt.core.Deadline;
+import belt.core.Secret;
 import belt.core.image.ClusterImage;
 import belt.engine.EngineImages;
 import java.time.Duration;
@@ -9,15 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Decides whether an image of the engine can be fetched or built again. For one thread.
 final class ImageSources {
     private static final Duration RETRY_INTERVAL = Duration.ofMinutes(10);
     private static final Pattern NAMES_REGISTRY = Pattern.compile("([^/]*[.:][^/]*|localhost)/.*");
 
-    /// See {@link EngineImages#askRegistry}.
+    /// See {@link EngineImages#isInRegistry}.
     interface Registries {
-        EngineImages.RegistryAnswer ask(String reference) throws InterruptedException;
+        boolean has(String reference, @Nullable Secret login) throws InterruptedException;
     }
 
     private final ImageOrigins origins;
@@ -63,11 +65,7 @@ final class ImageSources {
             EngineImages.Listed image, String repository, Optional<ImageOrigins.Origin> origin)
             throws InterruptedException {
         boolean pulledByBelt =
-                origin.filter(each ->
-                                each.repository()
-                                        .replaceFirst("^(docker\\.io/)?(library/)?", "")
-                                        .equals(repository))
-                        .isPresent();
+                origin.filter(each -> each.repository().equals(repository)).isPresent();
         for (String reference : image.digests()) {
             // The containerd store lists the id as a digest of every named image.
             boolean pulled = pulledByBelt || !reference.endsWith("@" + image.id());
@@ -85,12 +83,7 @@ final class ImageSources {
                 || (!pulled && !NAMES_REGISTRY.matcher(reference).matches())) {
             return false;
         }
-        boolean present =
-                switch (registries.ask(reference)) {
-                    case PRESENT -> true;
-                    case LOGIN_REQUIRED -> pulled;
-                    case UNAVAILABLE -> false;
-                };
+        boolean present = registries.has(reference, origins.login(reference));
         if (!present) {
             unconfirmed.put(reference, Deadline.in(RETRY_INTERVAL));
         }

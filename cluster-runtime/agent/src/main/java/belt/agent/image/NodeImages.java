@@ -162,16 +162,16 @@ public final class NodeImages {
                 NodeImageProblem.BAD_ARCHIVE,
                 () -> {
                     engine.pull(reference, login);
-                    recordPull(reference);
+                    recordPull(reference, login);
                     return adopt(engine.findImage(reference).orElse(reference));
                 });
     }
 
     /// Records that the engine has just pulled an image, so that the collector may remove it later.
-    public void recordPull(String reference) throws InterruptedException {
+    public void recordPull(String reference, @Nullable Secret login) throws InterruptedException {
         engine.findImage(reference)
                 .filter(ClusterImage::isDigest)
-                .ifPresent(id -> origins.pulled(id, reference));
+                .ifPresent(id -> origins.pulled(id, reference, login));
     }
 
     /// Removes a name on this manager. The collector may then remove the image.

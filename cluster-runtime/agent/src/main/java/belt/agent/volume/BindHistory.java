@@ -27,6 +27,9 @@ final class BindHistory {
     private static final RecordCodec<Stored> CODEC = RecordCodec.of(Stored.class);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
+    /// Empty paths are remembered up to this number, because their disk may only be unmounted.
+    private static final int MAX_PATHS = 200;
+
     /// The content of the file.
     public record Stored(List<String> paths) {}
 
@@ -34,7 +37,7 @@ final class BindHistory {
     private final Set<String> paths = new TreeSet<>();
     private List<String> saved = List.of();
 
-    /// Finds the paths that are empty. It has its own thread, because a path may be on a network file system that hangs.
+    /// Finds the paths without data. It has its own thread, because a path may be on a network file system that hangs.
     private @Nullable FutureTask<List<String>> probe;
 
     BindHistory(Path file) {
@@ -48,11 +51,13 @@ final class BindHistory {
         }
     }
 
-    /// The paths that containers mount now, and the earlier ones that are not known to be empty.
+    /// The paths on the node's own disks that containers mount now, and the earlier ones that are not known to be empty.
     List<String> update(Set<String> mounted) throws InterruptedException {
-        findEmpty(paths.stream().filter(path -> !mounted.contains(path)).toList())
-                .forEach(paths::remove);
         mounted.stream().filter(path -> !Mount.isSystemPath(path)).forEach(paths::add);
+        List<String> withoutData = findWithoutData(List.copyOf(paths), mounted);
+        if (paths.size() > MAX_PATHS) {
+            withoutData.forEach(paths::remove);
+        }
         List<String> current = List.copyOf(paths);
         if (!current.equals(saved)) {
             try {
@@ -63,15 +68,21 @@ final class BindHistory {
                         "cannot save the history of bind mounts, retrying later: {}", e.toString());
             }
         }
-        return current;
+        return current.stream().filter(path -> !withoutData.contains(path)).toList();
     }
 
-    private List<String> findEmpty(List<String> candidates) throws InterruptedException {
+    private List<String> findWithoutData(List<String> candidates, Set<String> mounted)
+            throws InterruptedException {
         if (candidates.isEmpty() || (probe != null && !probe.isDone())) {
             return List.of();
         }
         var task =
-                new FutureTask<>(() -> candidates.stream().filter(BindHistory::isEmpty).toList());
+                new FutureTask<>(() ->
+                        candidates.stream()
+                                .filter(path ->
+                                        isShared(path)
+                                                || (!mounted.contains(path) && isEmpty(path)))
+                                .toList());
         probe = task;
         Thread.ofPlatform().name("bind-probe").daemon().start(task);
         try {
@@ -86,6 +97,14 @@ final class BindHistory {
             return entries.findAny().isEmpty();
         } catch (IOException | UncheckedIOException e) {
             return e instanceof NoSuchFileException;
+        }
+    }
+
+    private static boolean isShared(String path) {
+        try {
+            return Mount.isNetworkFileSystem(Files.getFileStore(Path.of(path)).type());
+        } catch (IOException _) {
+            return false;
         }
     }
 }

@@ -2,8 +2,8 @@ package belt.agent.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.Secret;
 import belt.engine.EngineImages;
-import belt.engine.EngineImages.RegistryAnswer;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -16,6 +16,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ImageSourcesTest {
     private static final String ID = "sha256:" + "1".repeat(64);
 
+    enum RegistryAnswer {
+        PRESENT,
+        LOGIN_REQUIRED,
+        UNAVAILABLE
+    }
+
     @TempDir private Path folder;
 
     @ParameterizedTest
@@ -24,7 +30,7 @@ class ImageSourcesTest {
         ", , , PRESENT, false",
         "belt.internal/mine:1, , , PRESENT, false",
         "nginx:1, nginx@sha256:2, , PRESENT, true",
-        "nginx:1, nginx@sha256:2, , LOGIN_REQUIRED, true",
+        "nginx:1, nginx@sha256:2, , LOGIN_REQUIRED, false",
         "nginx:1, nginx@sha256:2, , UNAVAILABLE, false",
         "renamed:1, nginx@sha256:2, , PRESENT, false",
         "mine:1, mine@ID, , PRESENT, false",
@@ -44,7 +50,7 @@ class ImageSourcesTest {
             throws InterruptedException {
         var origins = new ImageOrigins(folder);
         if (pulledAs != null) {
-            origins.pulled(ID, pulledAs);
+            origins.pulled(ID, pulledAs, Secret.of("login"));
         }
         var image =
                 new EngineImages.Listed(
@@ -53,7 +59,14 @@ class ImageSourcesTest {
                         tag == null ? List.of() : List.of(tag),
                         digest == null ? List.of() : List.of(digest.replace("ID", ID)),
                         Instant.EPOCH);
-        assertThat(new ImageSources(origins, _ -> answer).isReplaceable(image, false))
+        assertThat(
+                        new ImageSources(
+                                        origins,
+                                        (_, login) ->
+                                                answer == RegistryAnswer.PRESENT
+                                                        || (answer == RegistryAnswer.LOGIN_REQUIRED
+                                                                && login != null))
+                                .isReplaceable(image, false))
                 .isEqualTo(replaceable);
     }
 

@@ -30,5 +30,8 @@ class BindHistoryTest {
                                         Duration.ofMillis(10),
                                         () -> restarted.update(Set.of()).isEmpty()))
                 .isTrue();
+
+        Files.writeString(row, "its disk is mounted again");
+        assertThat(restarted.update(Set.of())).containsExactly(data.toString());
     }
 }

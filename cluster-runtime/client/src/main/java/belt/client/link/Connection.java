@@ -78,7 +78,7 @@ public final class Connection implements AutoCloseable {
             throws IOException {
         var head = new StringBuilder(200);
         head.append(method).append(' ').append(path).append(" HTTP/1.1\r\nHost: ").append(host);
-        head.append("\r\nUser-Agent: belt\r\nAccept: */*\r\n");
+        head.append("\r\nUser-Agent: belt/2\r\nAccept: */*\r\n");
         if (body.length > 0) {
             head.append("Content-Type: application/json\r\n");
         }
@@ -110,7 +110,7 @@ public final class Connection implements AutoCloseable {
                                 + path
                                 + " HTTP/1.1\r\nHost: "
                                 + host
-                                + "\r\nUser-Agent: belt\r\nContent-Type: application/x-tar\r\nTransfer-Encoding: chunked\r\n"
+                                + "\r\nUser-Agent: belt/2\r\nContent-Type: application/x-tar\r\nTransfer-Encoding: chunked\r\n"
                                 + more
                                 + "\r\n"));
         out.flush();

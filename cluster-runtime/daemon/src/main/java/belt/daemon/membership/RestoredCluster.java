@@ -10,12 +10,14 @@ import belt.model.ManagerLock;
 import belt.model.ManagerPeer;
 import belt.model.Node;
 import belt.model.NodeDescription;
+import belt.model.NodeVolumes;
 import belt.pki.NodeIdentity;
 import belt.pki.tls.CurrentIdentity;
 import belt.store.Action;
 import belt.store.Entry;
 import belt.store.Store;
 import belt.store.StoreProblem;
+import belt.store.View;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -65,7 +67,10 @@ record RestoredCluster(Store content, Node node, NodeIdentity identity) {
                 new Action.PutResource(
                         ClusterRestore.KIND.encode(ClusterRestore.NAME, restore),
                         Action.ANY_VERSION);
-        content.apply(new Entry(clock.instant(), List.of(List.of(record))));
+        content.apply(
+                new Entry(
+                        clock.instant(),
+                        List.of(List.of(record), content.read(RestoredCluster::emptyReports))));
         return new RestoredCluster(content, first.node(), first.identity());
     }
 
@@ -80,5 +85,14 @@ record RestoredCluster(Store content, Node node, NodeIdentity identity) {
         }
         actions.add(new Action.PutNode(node, 0));
         return actions;
+    }
+
+    /// Removes the reports of nodes that held nothing. They may have received data since the backup, so their content is unknown.
+    private static List<Action> emptyReports(View view) {
+        return view.resources(NodeVolumes.KIND).stream()
+                .filter(each -> NodeVolumes.KIND.decode(each).describeData().isEmpty())
+                .<Action>map(each ->
+                        new Action.RemoveResource(each.kind(), each.name(), each.meta().version()))
+                .toList();
     }
 }

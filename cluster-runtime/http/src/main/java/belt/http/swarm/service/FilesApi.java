@@ -119,14 +119,18 @@ public final class FilesApi {
                 .relabelFile(
                         file.id(),
                         version,
-                        ClientKind.of(exchange) == ClientKind.BELT
+                        ClientKind.of(exchange).isBelt()
                                 ? wanted.labels()
                                 : BeltLabels.merge(file.labels(), wanted.labels()));
         exchange.empty(200);
     }
 
     private void remove(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster) {
-        cluster.control().removeFile(find(cluster, parts).id());
+        StoredFile file = find(cluster, parts);
+        cluster.store()
+                .read(view -> StackBackupJobs.removedWith(exchange, view, file, parts.getFirst()))
+                .forEach(job -> cluster.control().removeService(job.id()));
+        cluster.control().removeFile(file.id());
         exchange.empty(204);
     }
 }

@@ -1,5 +1,6 @@
 package belt.http.swarm.service;
 
+import belt.core.ClaimLabel;
 import belt.core.schedule.Schedule;
 import belt.http.dto.Fields;
 import belt.http.server.Exchange;
@@ -7,8 +8,10 @@ import belt.http.swarm.node.BeltLabels;
 import belt.http.swarm.node.ClientKind;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// A service update, completed with the settings of belt that its client does not know.
@@ -22,9 +25,15 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
         Fields task = body.object("TaskTemplate");
         // An inspected spec has a runtime, and one converted from a compose file has none.
         boolean edited = !task.text("Runtime").isEmpty();
+        if (ClientKind.of(exchange) == ClientKind.OLDER_BELT && !edited) {
+            return new PreservedSettings(
+                    sent.withLabels(
+                            BeltLabels.merge(unknownToOlderBelt(stored.labels()), sent.labels())),
+                    List.of());
+        }
         boolean authoritative =
                 switch (ClientKind.of(exchange)) {
-                    case BELT -> true;
+                    case BELT, OLDER_BELT -> true;
                     // `docker service update` sends this parameter unless it sends credentials.
                     case DOCKER_CLI ->
                             edited || !exchange.query().text("registryAuthFrom").isEmpty();
@@ -50,6 +59,18 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
             spec = spec.withMode(stored.mode());
         }
         return new PreservedSettings(spec, warnings(spec, sent));
+    }
+
+    private static Map<String, String> unknownToOlderBelt(Map<String, String> stored) {
+        var unknown = new HashMap<>(stored);
+        unknown.keySet().retainAll(Set.of(ClaimLabel.DEFAULT, ClaimLabel.OVERLAP));
+        List<String> defaults = List.of(stored.getOrDefault(ClaimLabel.DEFAULT, "").split(",", -1));
+        List<String> claims =
+                ClaimLabel.written(stored).stream().filter(defaults::contains).toList();
+        if (!claims.isEmpty()) {
+            unknown.put(ClaimLabel.NAME, String.join(",", claims));
+        }
+        return unknown;
     }
 
     /// `x-belt.schedule` turns a service without a mode into a job that is not restarted and has no rolling updates.

@@ -18,9 +18,11 @@ import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Lookup;
 import belt.http.swarm.node.Requests;
+import belt.model.ClusterRestore;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.model.backup.BackupSettings;
 import belt.store.View;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -145,6 +147,7 @@ public final class ServicesApi {
             warnings.addAll(preserved.warnings());
             ServiceCheck.check(spec);
             NodePorts.check(spec, service.spec());
+            refuseBackupInTrial(cluster, service, spec);
             Secret sentAuth = registryAuth(exchange);
             Secret auth = sentAuth == null ? keptAuth(exchange, service) : sentAuth;
             cluster.control().updateService(service.id(), version, spec.withRegistryAuth(auth));
@@ -205,5 +208,20 @@ public final class ServicesApi {
                         StackBackupJobs.removedWith(exchange, view, service, parts.getFirst()))
                 .forEach(job -> cluster.control().removeService(job.id()));
         exchange.empty(200);
+    }
+
+    /// A node with an older daemon does not know trials, and would prune the original cluster's repository.
+    private static void refuseBackupInTrial(
+            LocalNode.Standing.Leading cluster, Service service, ServiceSpec spec) {
+        boolean startsRun =
+                spec.schedule().isEmpty()
+                        || spec.task().forceUpdate() > service.spec().task().forceUpdate();
+        if (startsRun
+                && spec.labels().containsKey(BackupSettings.LABEL)
+                && cluster.store().read(View::restore).filter(ClusterRestore::trial).isPresent()) {
+            throw new ApiError(
+                    409,
+                    "backups are suspended because this cluster is a trial restore; belt cluster resume ends the trial");
+        }
     }
 }

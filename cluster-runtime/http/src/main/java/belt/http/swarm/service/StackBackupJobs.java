@@ -4,13 +4,14 @@ import belt.http.server.Exchange;
 import belt.http.swarm.node.ClientKind;
 import belt.http.swarm.node.Filters;
 import belt.model.Service;
+import belt.model.StoredFile;
 import belt.model.backup.BackupSettings;
 import belt.store.View;
 import java.util.List;
 
 /// Protects a stack's backup jobs from `docker stack deploy --prune`, which removes every listed service that is not in the compose file.
 /// `docker stack rm` sends the same requests. So the jobs are omitted from the list that both commands read, and are removed together with
-/// the stack's last service.
+/// the stack's secrets, which only `docker stack rm` deletes. A job with external secrets is removed with the stack's last service.
 final class StackBackupJobs {
     static final String NAMESPACE = "com.docker.stack.namespace";
 
@@ -45,7 +46,31 @@ final class StackBackupJobs {
             return List.of();
         }
         List<Service> rest = siblings(view, service);
-        return rest.stream().allMatch(StackBackupJobs::isBackup) ? rest : List.of();
+        return rest.stream().allMatch(StackBackupJobs::isBackup)
+                ? rest.stream()
+                        .filter(job ->
+                                view.files().stream()
+                                        .noneMatch(file -> usersInStack(view, file).contains(job)))
+                        .toList()
+                : List.of();
+    }
+
+    /// The backup jobs to remove before a secret, if nothing else is left of their stack.
+    static List<Service> removedWith(
+            Exchange exchange, View view, StoredFile file, String reference) {
+        if (ClientKind.of(exchange) != ClientKind.DOCKER_CLI || !file.id().equals(reference)) {
+            return List.of();
+        }
+        return usersInStack(view, file).stream()
+                .filter(each -> isBackup(each) && !isProtected(view, each))
+                .toList();
+    }
+
+    private static List<Service> usersInStack(View view, StoredFile file) {
+        String stack = file.labels().get(NAMESPACE);
+        return view.usersOf(file.id()).stream()
+                .filter(each -> stack != null && stack.equals(each.spec().labels().get(NAMESPACE)))
+                .toList();
     }
 
     private static boolean isBackup(Service service) {

@@ -1,7 +1,6 @@
-package belt.control.volume;
+package belt.control.dispatcher;
 
 import belt.api.Message;
-import belt.control.dispatcher.NodeLink;
 import belt.core.RandomId;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
