@@ -8,6 +8,7 @@ import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.FakeTasks;
 import belt.daemon.testkit.TestCluster;
+import belt.operations.volume.BackupJob;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -218,6 +219,24 @@ class DeploymentsTest {
         run.belt(10, "volume", "move", "-y", "shop_data", other);
 
         assertThat(run.err).contains("volume shop_plain of shop_db would stay behind on " + holder);
+    }
+
+    @Test
+    void backupJobsCanBeDeployedBeforeTheApplication() throws IOException {
+        String file =
+                """
+                services: {db: {image: db, volumes: ["data:/data"], QUICK}}
+                volumes: {data: {x-belt: {backup: {repository: /backups, password: key, max_pause: 10s}}}}
+                secrets: {key: {content: example}}
+                """;
+        deploy(2, file.replace("10s", "0s"));
+        deploy(0, file, "--backups-only");
+        assertThat(services()).containsExactly("shop_data-backup");
+        assertThat(BackupJob.require(nodes.api(), "shop_data").settings().maxPause())
+                .hasSeconds(10);
+        deploy(0, file);
+        run.belt(0, "why", "shop_db");
+        assertThat(run.out).contains("volume shop_data has no good backup yet");
     }
 
     @Test

@@ -55,6 +55,17 @@ record StackBackups(String stack, Compose compose) {
                                         + " are backed up at different moments; give them one repository to capture them together");
                     }
                 });
+        compose.section("volumes")
+                .forEach((key, volume) -> {
+                    if (extension(key).has("backup")
+                            && (volume.has("driver_opts")
+                                    || !volume.text("driver").matches("|local"))) {
+                        notices.add(
+                                "volume "
+                                        + key
+                                        + " has a driver or options of its own, so its snapshots must be restored with restic itself");
+                    }
+                });
         return notices;
     }
 
