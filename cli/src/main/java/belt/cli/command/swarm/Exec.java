@@ -259,7 +259,12 @@ final class Exec implements Command {
         }
         return tasks.stream()
                 .filter(TaskSummary::running)
-                .min(Comparator.comparingLong(TaskSummary::slot))
+
+                // The replaced task of a lost node is still listed as running.
+                .min(
+                        Comparator.comparing(
+                                        (TaskSummary task) -> task.desired().equals("shutdown"))
+                                .thenComparingLong(TaskSummary::slot))
                 .or(() -> {
                     throw new BeltException.NotFound(
                                     StateProblem.NO_MATCH, "no task of " + name + " runs")
