@@ -159,6 +159,7 @@ class ArchitectureTest extends ArchitectureContract {
                     "reportedVolumes",
                     "surveyVolumes",
                     "findTrial",
+                    "volumeBackups",
                     "findVolume",
                     "containersWith",
                     "backup",

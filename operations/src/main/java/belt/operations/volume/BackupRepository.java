@@ -85,8 +85,9 @@ public final class BackupRepository {
                                 claim.filter(each -> each.nodeId().equals(node.id())).isPresent()));
     }
 
-    public SnapshotListing list() throws InterruptedException {
-        return SnapshotListing.findIn(run(RepositoryRequest.Operation.LIST, List.of()))
+    /// @param wantedId as in {@link RepositoryRequest}
+    public SnapshotListing list(String wantedId) throws InterruptedException {
+        return SnapshotListing.findIn(run(RepositoryRequest.Operation.LIST, List.of(), wantedId))
                 .orElseThrow(() ->
                         failure(
                                 "the list of snapshots is incomplete; the node's disk may be full"));
@@ -94,22 +95,24 @@ public final class BackupRepository {
 
     /// Accepts the repository that is at the job's location now, or creates one.
     public void startNew() throws InterruptedException {
-        run(RepositoryRequest.Operation.NEW_REPOSITORY, List.of());
+        run(RepositoryRequest.Operation.NEW_REPOSITORY, List.of(), "");
     }
 
     void fetch(List<RepositoryRequest.Fetch> fetches) throws InterruptedException {
-        run(RepositoryRequest.Operation.FETCH, fetches);
+        run(RepositoryRequest.Operation.FETCH, fetches, "");
     }
 
     /// @return the job's log
     private List<String> run(
-            RepositoryRequest.Operation operation, List<RepositoryRequest.Fetch> fetches)
+            RepositoryRequest.Operation operation,
+            List<RepositoryRequest.Fetch> fetches,
+            String wantedId)
             throws InterruptedException {
         removeLeftovers();
         var labels = new HashMap<>(job.stackLabels());
         labels.put(
                 RepositoryRequest.LABEL,
-                new RepositoryRequest(job.settings(), operation, fetches).encode());
+                new RepositoryRequest(job.settings(), operation, fetches, wantedId).encode());
         String name = "belt-restic-" + RandomId.next().substring(0, 8);
         String id =
                 manager()

@@ -153,7 +153,7 @@ public final class VolumeRestore {
         VolumeIdentity next = handover.nextIdentity(volume);
         return snapshot.dataSet().isEmpty() || snapshot.dataSet().equals(next.id())
                 ? next
-                : VolumeIdentity.create();
+                : handover.nextIdentity(volume, null);
     }
 
     private List<String> chosenVolumes() {
@@ -165,7 +165,7 @@ public final class VolumeRestore {
         try {
             choice =
                     SnapshotChoice.of(
-                            new BackupRepository(context, apis, source, target).list(),
+                            new BackupRepository(context, apis, source, target).list(wanted),
                             source.volume(),
                             findClaimed(source.volume()).map(ClaimedVolume::claim));
         } catch (BeltException.OperationFailed e) {
@@ -218,13 +218,13 @@ public final class VolumeRestore {
                         + other.name()
                         + " belongs to the same task and was not captured with this snapshot";
         Optional<BackupJob> own = BackupJob.find(other.services(), other.name());
-        if (!changesNode()) {
-            context.out().warn(problem + ": it keeps its data");
-        } else if (!other.reachable()
-                && own.isPresent()
+        if (own.isPresent()
+                && affected().contains(other.name())
                 && snapshot.equals(SnapshotChoice.LATEST)) {
             context.out().warn(problem + ": it gets its own latest snapshot");
             choose(own.get(), snapshot);
+        } else if (!changesNode()) {
+            context.out().warn(problem + ": it keeps its data");
         } else {
             throw new BeltException.Refused(
                             VolumeProblem.CANNOT_MOVE,

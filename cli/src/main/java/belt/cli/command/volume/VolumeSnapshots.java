@@ -59,7 +59,7 @@ final class VolumeSnapshots implements Command {
                         SnapshotChoice snapshots =
                                 SnapshotChoice.of(
                                         new BackupRepository(call.invocation(), apis, job, node)
-                                                .list(),
+                                                .list(""),
                                         job.volume(),
                                         claim);
                         call.out().list(view(snapshots), snapshots.all());

@@ -28,7 +28,7 @@ record BackupRun(Restic restic, BackupPlan plan, Workloads workloads) {
         String capture = new Capture(restic, plan, workloads).run();
         check();
         SnapshotCatalog.commit(restic, capture, plan.members().size(), started);
-        SnapshotCatalog catalog = SnapshotCatalog.read(restic);
+        SnapshotCatalog catalog = SnapshotCatalog.read(restic, plan.volumes(), "");
         List<VolumeSnapshot> saved =
                 catalog.snapshots().stream()
                         .filter(each -> each.complete() && each.capture().equals(capture))
@@ -67,7 +67,7 @@ record BackupRun(Restic restic, BackupPlan plan, Workloads workloads) {
                             restic.programs().scratch(), List.of("check", "-q", depth));
         }
         if (result.succeeded() ? readsData : result.err().contains("repository contains errors")) {
-            restic.leader().report(new BackupEvent.Checked(now(), !result.succeeded()));
+            restic.leader().report(new BackupEvent.Checked(now(), !result.succeeded(), damaged));
         }
         result.require("checking repository " + plan.settings().repository());
     }

@@ -6,6 +6,7 @@ import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupPlan;
 import belt.model.backup.BackupSettings;
 import belt.model.backup.RepositoryRequest;
+import belt.model.backup.SnapshotListing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,8 +65,13 @@ record BackupTask(
                 new RepositoryOpener(restic)
                         .readConfig()
                         .require("opening repository " + settings.repository());
-                SnapshotCatalog.read(restic)
-                        .listing(plan.scope(), settings.volume())
+                new SnapshotListing(
+                                plan.scope(),
+                                SnapshotCatalog.read(
+                                                restic,
+                                                List.of(settings.volume()),
+                                                request.get().wantedId())
+                                        .snapshots())
                         .toLines()
                         .forEach(this::log);
             }

@@ -6,6 +6,7 @@ import belt.model.backup.BackupPlan;
 import belt.model.backup.BackupSettings;
 import belt.model.backup.VolumeSnapshot;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Takes the snapshots of one backup. Large volumes are uploaded while their containers run. The containers are then paused for a final pass
@@ -56,6 +58,7 @@ final class Capture {
     private final BackupPlan plan;
     private final Workloads workloads;
     private final List<Source> sources = new ArrayList<>();
+    private final List<String> written = new ArrayList<>();
 
     Capture(Restic restic, BackupPlan plan, Workloads workloads) {
         this.restic = restic;
@@ -79,11 +82,25 @@ final class Capture {
             }
             sources.add(prepare(member, data));
         }
-        String capture = plan.settings().pauses() ? capturePaused() : captureRunning();
-        for (BackupPlan.Member member : plan.members()) {
-            workloads.requireData(member);
+        try {
+            String capture = plan.settings().pauses() ? capturePaused() : captureRunning();
+            for (BackupPlan.Member member : plan.members()) {
+                workloads.requireData(member);
+            }
+            return capture;
+        } catch (BackupFailure e) {
+            // restic's own "latest" does not know about commits. If this fails, they expire later.
+            if (!written.isEmpty()) {
+                restic.run(
+                        restic.programs().scratch(),
+                        Stream.concat(Stream.of("forget", "-q"), written.stream()).toList());
+            }
+            throw e;
         }
-        return capture;
+    }
+
+    private void remember(Programs.Result result) {
+        SAVED.matcher(result.out()).results().forEach(saved -> written.add(saved.group(1)));
     }
 
     private Source prepare(BackupPlan.Member member, Path data)
@@ -111,6 +128,10 @@ final class Capture {
                         .out()
                         .strip()
                         .equals("tmpfs");
+        if (!member.settings().before().isEmpty()) {
+            // Otherwise the new dump would count as changed, and be read again during the pause.
+            restic.programs().deadline().pause(TIME_MARGIN);
+        }
         Instant flushed =
                 inMemory ? Instant.MIN : restic.programs().clock().instant().minus(TIME_MARGIN);
         restic.programs()
@@ -133,7 +154,20 @@ final class Capture {
         if (plan.status().check() != null && plan.status().check().damaged()) {
             return Optional.empty();
         }
-        return SnapshotCatalog.read(restic).snapshots().reversed().stream()
+        // A power loss can keep a file's new content and lose its new times.
+        Instant boot =
+                restic.programs()
+                        .clock()
+                        .instant()
+                        .minusSeconds(
+                                Long.parseLong(
+                                        Files.readString(Path.of("/proc/uptime"))
+                                                .split("\\.", 2)[0]));
+        return SnapshotCatalog.read(restic, List.of(member.volume()), "")
+                .snapshots()
+                .reversed()
+                .stream()
+                .filter(each -> each.time().isAfter(boot))
                 .filter(each ->
                         each.complete()
                                 && each.scope().equals(plan.scope())
@@ -172,6 +206,7 @@ final class Capture {
                                     capture,
                                     VolumeSnapshot.Pass.SINGLE,
                                     TreeState.of(source.data()).bytes()));
+            remember(result);
             if (!missedOnlyDeletedFiles(result)) {
                 result.require("backing up " + source.member().volume());
             }
@@ -210,7 +245,7 @@ final class Capture {
         Duration limit =
                 Collections.min(
                         plan.members().stream().map(each -> each.settings().maxPause()).toList());
-        List<String> volumes = plan.members().stream().map(BackupPlan.Member::volume).toList();
+        List<String> volumes = plan.volumes();
         try (var _ = workloads.pause(volumes, limit)) {
             Restic bounded = restic.within(limit);
             Instant start = restic.programs().clock().instant();
@@ -232,6 +267,7 @@ final class Capture {
                                                 ? VolumeSnapshot.Pass.SINGLE
                                                 : VolumeSnapshot.Pass.FINAL,
                                         before.get(i).bytes()));
+                remember(result);
                 if (bounded.programs().deadline().passed()) {
                     throw new BackupFailure(
                             "the final pass did not finish within max_pause ("

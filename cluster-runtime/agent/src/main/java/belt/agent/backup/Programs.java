@@ -30,8 +30,8 @@ record Programs(
     private static final int SIGINT = 2;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration GRACE = Duration.ofSeconds(5);
-    private static final int MAX_OUTPUT_BYTES = 16 << 20;
-    private static final int MAX_ERROR_BYTES = 1 << 20;
+    private static final int MAX_OUTPUT_BYTES = 1 << 20;
+
     private static final int MAX_REASON = 600;
 
     /// Well below the 30 minutes after which others may remove a lock. Old versions of restic would continue without it.
@@ -80,10 +80,19 @@ record Programs(
     }
 
     Result run(Path directory, List<String> command) throws IOException, InterruptedException {
-        Process process = script("supervise.sh", command).directory(directory.toFile()).start();
+        return run(directory, command, ProcessBuilder.Redirect.PIPE);
+    }
+
+    Result run(Path directory, List<String> command, ProcessBuilder.Redirect output)
+            throws IOException, InterruptedException {
+        Process process =
+                script("supervise.sh", command)
+                        .directory(directory.toFile())
+                        .redirectOutput(output)
+                        .start();
         Optional<ProcessId> id = ProcessId.find(process.pid());
-        Future<String> out = collect(process.getInputStream(), MAX_OUTPUT_BYTES);
-        Future<String> err = collect(process.getErrorStream(), MAX_ERROR_BYTES);
+        Future<String> out = collect(process.getInputStream());
+        Future<String> err = collect(process.getErrorStream());
         int exit;
         try (var _ = process.getOutputStream()) {
             try {
@@ -122,12 +131,14 @@ record Programs(
     }
 
     /// Uses a platform thread, because a read from a pipe blocks its carrier.
-    private static Future<String> collect(InputStream stream, int maxBytes) {
+    private static Future<String> collect(InputStream stream) {
         var text =
                 new FutureTask<>(() -> {
                     try (stream) {
                         String head =
-                                new String(stream.readNBytes(maxBytes), StandardCharsets.UTF_8);
+                                new String(
+                                        stream.readNBytes(MAX_OUTPUT_BYTES),
+                                        StandardCharsets.UTF_8);
                         return stream.transferTo(OutputStream.nullOutputStream()) == 0
                                 ? head
                                 : head + "\n(output truncated)";

@@ -43,12 +43,18 @@ record Restic(
 
     Programs.Result run(Path directory, List<String> arguments)
             throws IOException, InterruptedException {
-        return runAs(owner, List.of(), directory, arguments);
+        return programs.run(directory, command(owner, List.of(), arguments));
     }
 
-    private Programs.Result runAs(
-            String host, List<String> namespaces, Path directory, List<String> arguments)
+    Programs.Result runToFile(Path output, String... arguments)
             throws IOException, InterruptedException {
+        return programs.run(
+                programs.scratch(),
+                command(owner, List.of(), List.of(arguments)),
+                ProcessBuilder.Redirect.to(output.toFile()));
+    }
+
+    private List<String> command(String host, List<String> namespaces, List<String> arguments) {
         var command =
                 new ArrayList<>(
                         List.of("unshare", "--uts", "--mount-proc", "--propagation", "slave"));
@@ -65,7 +71,7 @@ record Restic(
                 List.of(
                         "--cache-dir",
                         programs.scratch().resolve("cache").resolve(settings.volume()).toString()));
-        return programs.run(directory, command);
+        return command;
     }
 
     static boolean isLocked(Programs.Result result) {
@@ -129,11 +135,12 @@ record Restic(
             if (ended || lock.time().plus(STALE).isBefore(now)) {
                 log.accept("removing the stale lock of " + lock.owner());
                 // restic probes the lock's process with SIGHUP; the PID namespace hides the node's.
-                runAs(
-                        ended ? lock.owner() : owner,
-                        List.of("--pid", "--fork"),
+                programs.run(
                         programs.scratch(),
-                        List.of("unlock"));
+                        command(
+                                ended ? lock.owner() : owner,
+                                List.of("--pid", "--fork"),
+                                List.of("unlock")));
             }
         }
     }

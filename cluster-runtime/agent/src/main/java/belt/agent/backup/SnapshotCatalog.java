@@ -2,7 +2,6 @@ package belt.agent.backup;
 
 import belt.model.backup.BackupPlan;
 import belt.model.backup.BackupScope;
-import belt.model.backup.SnapshotListing;
 import belt.model.backup.VolumeSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,14 +9,16 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The snapshots that belt has written to a repository, and the format of their tags.
@@ -32,10 +33,19 @@ record SnapshotCatalog(List<VolumeSnapshot> snapshots, Map<String, String> commi
     private static final String COMMIT_HOST = "belt-commit";
     private static final int ATTEMPTS = 5;
 
-    static SnapshotCatalog read(Restic restic) throws IOException, InterruptedException {
+    /// How many snapshots of one origin are read in addition to `keep`. Older ones expire in later runs, and can be restored by id.
+    static final int WINDOW = 500;
+
+    /// Reads the recent snapshots of some volumes, and those that were captured with them.
+    ///
+    /// @param wantedId the beginning of the id of a snapshot to include whatever its age; empty for none
+    static SnapshotCatalog read(Restic restic, List<String> volumes, String wantedId)
+            throws IOException, InterruptedException {
+        Path file = restic.programs().scratch().resolve("snapshots.json");
         for (int attempt = 1; ; attempt++) {
             Programs.Result result =
-                    restic.run(
+                    restic.runToFile(
+                            file,
                             "snapshots",
                             "--json",
                             "--no-lock",
@@ -47,42 +57,88 @@ record SnapshotCatalog(List<VolumeSnapshot> snapshots, Map<String, String> commi
             boolean skipped =
                     result.err().contains("Ignoring") || result.err().contains("load snapshot");
             if (!skipped || attempt == ATTEMPTS) {
-                String json = result.require("listing the snapshots");
+                result.require("listing the snapshots");
                 if (skipped) {
                     restic.log().accept("some snapshots are unreadable: " + result.reason());
                 }
-                return parse(JsonValue.parse(json).elements());
+                return parse(file, volumes, wantedId, restic.settings().keep() + WINDOW);
             }
         }
     }
 
-    private static SnapshotCatalog parse(List<JsonValue> entries) {
-        Map<String, Long> present =
-                entries.stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        entry -> tag(entry, "capture"), Collectors.counting()));
+    /// Reads the file several times, because the list of an old repository does not fit in memory.
+    static SnapshotCatalog parse(Path file, List<String> volumes, String wantedId, long window)
+            throws IOException {
+        Set<String> complete = completeCaptures(file);
+        var captures = new HashSet<String>();
+        var newest = new HashMap<List<Object>, PriorityQueue<VolumeSnapshot>>();
+        Consumer<VolumeSnapshot> select =
+                each -> {
+                    PriorityQueue<VolumeSnapshot> series =
+                            newest.computeIfAbsent(
+                                    List.of(
+                                            each.volume(),
+                                            each.scope(),
+                                            each.dataSet(),
+                                            each.job(),
+                                            each.complete(),
+                                            each.isEmpty()),
+                                    _ ->
+                                            new PriorityQueue<>(
+                                                    Comparator.comparing(VolumeSnapshot::time)));
+                    series.add(each);
+                    if (series.size() > window) {
+                        series.remove();
+                    }
+                    if (!wantedId.isEmpty() && each.id().startsWith(wantedId)) {
+                        captures.add(each.capture());
+                    }
+                };
+        JsonValue.forEachObject(
+                file,
+                entry ->
+                        snapshots(entry, complete)
+                                .filter(each -> volumes.contains(each.volume()))
+                                .forEach(select));
+        newest.values().forEach(series -> series.forEach(each -> captures.add(each.capture())));
+
+        var snapshots = new ArrayList<VolumeSnapshot>();
         var commits = new HashMap<String, String>();
-        var complete = new HashSet<String>();
-        for (JsonValue entry : entries) {
-            String capture = tag(entry, "commit");
-            if (!capture.isEmpty()) {
-                commits.put(capture, entry.at("id").text());
-                if (present.getOrDefault(capture, 0L) == number(entry, "volumes")) {
-                    complete.add(capture);
-                }
-            }
-        }
-        return new SnapshotCatalog(
-                entries.stream()
-                        .filter(entry -> entry.at("hostname").text().equals(HOST))
-                        .flatMap(entry -> snapshots(entry, complete))
-                        .sorted(Comparator.comparing(VolumeSnapshot::time))
-                        .toList(),
-                commits);
+        JsonValue.forEachObject(
+                file,
+                entry -> {
+                    snapshots(entry, complete)
+                            .filter(each -> captures.contains(each.capture()))
+                            .forEach(snapshots::add);
+                    if (captures.contains(tag(entry, "commit"))) {
+                        commits.put(tag(entry, "commit"), entry.at("id").text());
+                    }
+                });
+        snapshots.sort(Comparator.comparing(VolumeSnapshot::time));
+        return new SnapshotCatalog(snapshots, commits);
+    }
+
+    /// The captures that have as many snapshots as their commit states.
+    private static Set<String> completeCaptures(Path file) throws IOException {
+        var missing = new HashMap<String, Long>();
+        JsonValue.forEachObject(
+                file,
+                entry -> {
+                    String committed = tag(entry, "commit");
+                    if (committed.isEmpty()) {
+                        missing.merge(tag(entry, "capture"), -1L, Long::sum);
+                    } else {
+                        missing.merge(committed, number(entry, "volumes"), Long::sum);
+                    }
+                });
+        missing.values().removeIf(count -> count != 0);
+        return missing.keySet();
     }
 
     private static Stream<VolumeSnapshot> snapshots(JsonValue entry, Set<String> complete) {
+        if (!entry.at("hostname").text().equals(HOST)) {
+            return Stream.empty();
+        }
         String id = entry.at("id").text();
         Instant time = entry.at("time").time();
         String capture = tag(entry, "capture");
@@ -187,16 +243,5 @@ record SnapshotCatalog(List<VolumeSnapshot> snapshots, Map<String, String> commi
                                         .format(started),
                                 COMMIT_HOST))
                 .require("committing the snapshot");
-    }
-
-    SnapshotListing listing(BackupScope scope, String volume) {
-        Set<String> captures =
-                snapshots.stream()
-                        .filter(each -> each.volume().equals(volume))
-                        .map(VolumeSnapshot::capture)
-                        .collect(Collectors.toSet());
-        return new SnapshotListing(
-                scope,
-                snapshots.stream().filter(each -> captures.contains(each.capture())).toList());
     }
 }

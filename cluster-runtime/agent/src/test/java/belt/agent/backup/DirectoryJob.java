@@ -103,7 +103,8 @@ final class DirectoryJob implements BackupLeader, Workloads {
     }
 
     SnapshotListing list() throws IOException, InterruptedException {
-        return SnapshotCatalog.read(restic).listing(scope, "data");
+        return new SnapshotListing(
+                scope, SnapshotCatalog.read(restic, List.of("data"), "").snapshots());
     }
 
     Path restore(VolumeSnapshot snapshot) throws IOException, InterruptedException {

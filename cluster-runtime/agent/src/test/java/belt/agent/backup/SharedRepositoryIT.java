@@ -211,7 +211,7 @@ class SharedRepositoryIT {
         } finally {
             job.restic.programs().run("umount", file);
         }
-        assertThat(job.list().findLatest("data", good.dataSet())).contains(good);
+        assertThat(job.list().snapshots()).containsExactly(good);
     }
 
     @Test

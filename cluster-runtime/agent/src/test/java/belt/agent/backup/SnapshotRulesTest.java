@@ -2,15 +2,21 @@ package belt.agent.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.core.json.Json;
 import belt.model.backup.BackupScope;
 import belt.model.backup.SnapshotListing;
 import belt.model.backup.VolumeSnapshot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Which snapshots expire, and which one is the latest.
 class SnapshotRulesTest {
@@ -135,5 +141,31 @@ class SnapshotRulesTest {
                                         "",
                                         "error: read _data/b: input/output error\n" + deleted)))
                 .isFalse();
+    }
+
+    @Test
+    void aCatalogHoldsTheNewestSnapshotsAndTheWantedOne(@TempDir Path directory)
+            throws IOException {
+        Path file =
+                Files.writeString(
+                        directory.resolve("snapshots.json"),
+                        Json.compact(
+                                IntStream.range(100, 200)
+                                        .mapToObj(i ->
+                                                Map.of(
+                                                        "id",
+                                                        "s" + i,
+                                                        "time",
+                                                        Instant.ofEpochSecond(i),
+                                                        "hostname",
+                                                        "belt",
+                                                        "tags",
+                                                        List.of(i % 2 == 0 ? "data" : "other"),
+                                                        "summary",
+                                                        Map.of("path", "\"}\\")))
+                                        .toList()));
+        assertThat(SnapshotCatalog.parse(file, List.of("data"), "s100", 2).snapshots())
+                .extracting(VolumeSnapshot::id)
+                .containsExactly("s100", "s196", "s198");
     }
 }

@@ -2,14 +2,18 @@ package belt.control.ops;
 
 import belt.api.Message;
 import belt.core.BeltException;
+import belt.core.Sha256;
 import belt.model.ClusterRestore;
 import belt.model.Mount;
 import belt.model.NodeId;
 import belt.model.NodeState;
+import belt.model.NodeVolumes;
+import belt.model.StoredResource;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskState;
 import belt.model.VolumeClaim;
+import belt.model.VolumeIdentity;
 import belt.model.backup.BackupEvent;
 import belt.model.backup.BackupPlan;
 import belt.model.backup.BackupScope;
@@ -31,9 +35,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Answers the nodes that run backup jobs, and stores their results. Runs on the leader; one lock orders all calls.
 public final class BackupOps {
@@ -57,7 +64,7 @@ public final class BackupOps {
             if (plan == null) {
                 return refusal(call, "the task is not a running backup job of this node");
             }
-            if (event != null && !record(plan, event)) {
+            if (event != null && !record(node, plan, event)) {
                 return refusal(call, "the backup status was changed concurrently");
             }
             if (event instanceof BackupEvent.Opened) {
@@ -79,38 +86,93 @@ public final class BackupOps {
         return new Message.BackupReply(call.number(), null, Map.of(), error);
     }
 
-    private boolean record(BackupPlan plan, BackupEvent event) {
-        boolean ownOnly =
-                event instanceof BackupEvent.Failed || event instanceof BackupEvent.Pruned;
+    private boolean record(NodeId node, BackupPlan plan, BackupEvent event) {
         Action[] actions =
                 store.read(view ->
-                        (ownOnly ? plan.members().subList(0, 1) : plan.members())
-                                .stream()
-                                        .filter(member ->
-                                                view.supportsResources()
-                                                        && view.claim(member.volume()).isPresent())
-                                        .map(member ->
-                                                new Action.PutResource(
-                                                        BackupStatus.KIND.encode(
-                                                                member.volume(),
-                                                                status(view, member.settings())
-                                                                        .after(
-                                                                                member.volume(),
-                                                                                event)),
-                                                        view.resource(
-                                                                        BackupStatus.KIND,
-                                                                        member.volume())
-                                                                .map(stored ->
-                                                                        stored.meta().version())
-                                                                .orElse(0L)))
-                                        .toArray(Action[]::new));
+                        affected(view, node, plan, event).entrySet().stream()
+                                .filter(each ->
+                                        view.supportsResources()
+                                                && view.claim(each.getKey()).isPresent())
+                                .map(each ->
+                                        put(
+                                                view,
+                                                each.getKey(),
+                                                each.getValue().after(each.getKey(), event)))
+                                .toArray(Action[]::new));
         return actions.length == 0 || commit.of(actions) instanceof TxResult.Committed;
     }
 
-    private static BackupStatus status(View view, BackupSettings settings) {
+    private static Action put(View view, String volume, BackupStatus status) {
+        return new Action.PutResource(
+                BackupStatus.KIND.encode(volume, status),
+                view.resource(BackupStatus.KIND, volume)
+                        .map(stored -> stored.meta().version())
+                        .orElse(0L));
+    }
+
+    /// The statuses that an event changes, by volume. A check concerns every volume in the repository.
+    private static Map<String, BackupStatus> affected(
+            View view, NodeId node, BackupPlan plan, BackupEvent event) {
+        var statuses = new TreeMap<>(Map.of(plan.settings().volume(), plan.status()));
+        if (event instanceof BackupEvent.Opened || event instanceof BackupEvent.Saved) {
+            plan.members()
+                    .forEach(each ->
+                            statuses.put(each.volume(), status(view, node, each.settings())));
+        } else if (event instanceof BackupEvent.Checked) {
+            for (StoredResource stored : view.resources(BackupStatus.KIND)) {
+                BackupStatus other = BackupStatus.KIND.decode(stored);
+                if (other.repositoryId().equals(plan.status().repositoryId())) {
+                    statuses.put(stored.name(), other);
+                }
+            }
+        }
+        return statuses;
+    }
+
+    /// A volume that has not opened its repository yet inherits what others know about it. A directory may differ between nodes.
+    private static BackupStatus status(View view, NodeId node, BackupSettings settings) {
+        String repository = settings.repository();
+        Predicate<BackupStatus> opened =
+                status ->
+                        status.repository().equals(repository) && !status.repositoryId().isEmpty();
         return view.find(BackupStatus.KIND, settings.volume())
-                .filter(stored -> stored.repository().equals(settings.repository()))
-                .orElse(BackupStatus.initial(settings.repository()));
+                .filter(opened)
+                .or(() ->
+                        view.resources(BackupStatus.KIND).stream()
+                                .filter(stored ->
+                                        !repository.startsWith("/")
+                                                || isClaimedBy(view, node, stored.name()))
+                                .sorted(
+                                        Comparator.comparingLong(
+                                                stored -> -stored.meta().version()))
+                                .map(BackupStatus.KIND::decode)
+                                .filter(opened)
+                                .findFirst()
+                                .map(other ->
+                                        new BackupStatus(
+                                                repository,
+                                                other.repositoryId(),
+                                                null,
+                                                null,
+                                                other.check(),
+                                                null)))
+                .orElse(BackupStatus.initial(repository));
+    }
+
+    /// Nodes do not report volumes of plugins and network file systems, so their claim stands in for an identity.
+    private static @Nullable VolumeIdentity identity(View view, VolumeClaim claim) {
+        boolean remote =
+                claim.identity() == null
+                        && view.find(NodeVolumes.KIND, claim.node().value())
+                                .filter(report -> report.find(claim.volume()).isEmpty())
+                                .isPresent();
+        return remote
+                ? new VolumeIdentity(
+                        Sha256.ofText(
+                                claim.volume() + " " + claim.meta().createdAt().getEpochSecond()),
+                        "",
+                        0)
+                : claim.identity();
     }
 
     private Optional<BackupPlan> findPlan(View view, NodeId node, TaskId id) {
@@ -145,14 +207,14 @@ public final class BackupOps {
                                 new BackupPlan.Member(
                                         each,
                                         view.claim(each.volume())
-                                                .map(VolumeClaim::identity)
+                                                .map(claim -> identity(view, claim))
                                                 .orElse(null))));
         Optional<ClusterRestore> restore = view.find(ClusterRestore.KIND, ClusterRestore.NAME);
         var scope =
                 new BackupScope(
                         Objects.requireNonNull(view.cluster()).id().toString(),
                         restore.map(ClusterRestore::incarnation).orElse(""));
-        BackupStatus status = status(view, own);
+        BackupStatus status = status(view, node, own);
         creators.values()
                 .removeIf(creator -> view.task(creator).filter(BackupOps::isActive).isEmpty());
         return new BackupPlan(
@@ -161,28 +223,20 @@ public final class BackupOps {
                 List.copyOf(members.values()),
                 related.first(),
                 status,
-                !status.repositoryId().isEmpty() || wasUsed(view, node, task, own.repository()),
+                !status.repositoryId().isEmpty() || wasUsed(view, task, own.repository()),
                 creators.computeIfAbsent(own.repository(), _ -> task.id()).equals(task.id()));
     }
 
-    /// Whether another volume, or a run of this job on an older node, has used the repository. A directory may differ between nodes.
-    private static boolean wasUsed(View view, NodeId node, Task task, String repository) {
-        return view.resources(BackupStatus.KIND).stream()
-                        .filter(stored ->
-                                !repository.startsWith("/")
-                                        || isClaimedBy(view, node, stored.name()))
-                        .map(BackupStatus.KIND::decode)
-                        .anyMatch(other ->
-                                other.repository().equals(repository)
-                                        && !other.repositoryId().isEmpty())
-                || view.tasksOf(task.serviceId()).stream()
-                        .filter(past -> past.state() == TaskState.COMPLETE)
-                        .flatMap(past ->
-                                view
-                                        .spec(past.serviceId(), past.specVersion())
-                                        .flatMap(BackupSettings::find)
-                                        .stream())
-                        .anyMatch(past -> past.repository().equals(repository));
+    /// Whether an earlier run of the job has used the repository. Older nodes store no status.
+    private static boolean wasUsed(View view, Task task, String repository) {
+        return view.tasksOf(task.serviceId()).stream()
+                .filter(past -> past.state() == TaskState.COMPLETE)
+                .flatMap(past ->
+                        view
+                                .spec(past.serviceId(), past.specVersion())
+                                .flatMap(BackupSettings::find)
+                                .stream())
+                .anyMatch(past -> past.repository().equals(repository));
     }
 
     private static boolean isClaimedBy(View view, NodeId node, String volume) {

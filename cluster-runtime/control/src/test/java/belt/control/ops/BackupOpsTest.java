@@ -141,4 +141,19 @@ class BackupOpsTest {
         assertThat(backups.answer(node, question).running()).isEqualTo(Map.of(own, false));
         assertThat(backups.answer(new NodeId(RandomId.next()), question).plan()).isNull();
     }
+
+    @Test
+    void damageConcernsEveryVolumeUntilAllDataWasRead() {
+        Task data = start("data", "/a");
+        Task other = start("other", "/a");
+        call(data, new BackupEvent.Opened("id"));
+        call(other, new BackupEvent.Opened("id"));
+        var damage = new BackupEvent.Checked(cluster.clock.instant(), true, false);
+        var repaired = new BackupEvent.Checked(cluster.clock.instant(), false, true);
+        call(data, damage);
+        call(other, new BackupEvent.Checked(cluster.clock.instant(), false, false));
+        assertThat(call(other, null).status().check()).isEqualTo(damage);
+        call(other, repaired);
+        assertThat(call(data, null).status().check()).isEqualTo(repaired);
+    }
 }

@@ -12,7 +12,9 @@ public sealed interface BackupEvent {
     record Saved(List<VolumeSnapshot> snapshots) implements BackupEvent {}
 
     /// A check read stored data, or found damage.
-    record Checked(Instant time, boolean damaged) implements BackupEvent {}
+    ///
+    /// @param allData whether it read all data, which is the only way to rule out earlier damage
+    record Checked(Instant time, boolean damaged, boolean allData) implements BackupEvent {}
 
     /// @param error why expired snapshots were not removed; empty if they were
     record Pruned(Instant time, String error) implements BackupEvent {}

@@ -46,4 +46,8 @@ public record BackupPlan(
     public BackupSettings settings() {
         return members.getFirst().settings();
     }
+
+    public List<String> volumes() {
+        return members.stream().map(Member::volume).toList();
+    }
 }

@@ -125,7 +125,8 @@ public record BackupSettings(
                                 command.get(7),
                                 command.get(8),
                                 DEFAULT_BEFORE_TIMEOUT,
-                                DEFAULT_MAX_PAUSE,
+                                // Such a job relies on its dump, not on a pause.
+                                command.get(8).isEmpty() ? DEFAULT_MAX_PAUSE : Duration.ZERO,
                                 DEFAULT_TIMEOUT))
                 : Optional.empty();
     }

@@ -43,8 +43,15 @@ public record BackupStatus(
                                             pruneFailure))
                             .orElse(this);
             case BackupEvent.Checked checked ->
-                    new BackupStatus(
-                            repository, repositoryId, lastGood, failure, checked, pruneFailure);
+                    check != null && check.damaged() && !checked.allData()
+                            ? this
+                            : new BackupStatus(
+                                    repository,
+                                    repositoryId,
+                                    lastGood,
+                                    failure,
+                                    checked,
+                                    pruneFailure);
             case BackupEvent.Pruned pruned ->
                     new BackupStatus(
                             repository,

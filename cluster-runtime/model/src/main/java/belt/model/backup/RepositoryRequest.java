@@ -13,7 +13,9 @@ import java.util.Optional;
 /// The work of a one-off job that has the secrets of a backup job. Only the cluster knows the password, so clients cannot open a repository.
 ///
 /// @param fetches empty unless the operation is `FETCH`
-public record RepositoryRequest(BackupSettings settings, Operation operation, List<Fetch> fetches) {
+/// @param wantedId the beginning of the id of a snapshot to list whatever its age; may be empty
+public record RepositoryRequest(
+        BackupSettings settings, Operation operation, List<Fetch> fetches, String wantedId) {
     /// The service label that holds the encoded request.
     public static final String LABEL = "belt.backup.request";
 
