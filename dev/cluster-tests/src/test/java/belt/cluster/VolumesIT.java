@@ -160,11 +160,18 @@ class VolumesIT extends SharedCluster {
     }
 
     private void aKilledMoveLapses() throws InterruptedException {
+        // The final pass waits, so that belt is killed while it holds the tasks.
         sh.ok(
                 """
+                belt ssh node3 -- 'mkdir -p /usr/local/bin; install /dev/stdin /usr/local/bin/rsync' <<'END'
+                #!/bin/sh
+                case $* in *--ignore-times*) exec sleep 300 ;; esac
+                exec /usr/bin/rsync "$@"
+                END
                 belt volume move -y shop_data node3 2>move.log &
                 until belt volume ls | grep moving || ! kill -0 $!; do :; done
                 kill -9 $!
+                belt ssh node3 -- rm /usr/local/bin/rsync
                 """);
         assertRows(1000, "node2");
     }

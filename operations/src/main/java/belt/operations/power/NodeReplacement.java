@@ -181,7 +181,9 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
                                 .done("is a " + old.role(), _ -> true),
                         _ -> {
                             progress.state(old.hostname(), "moving its tasks");
-                            new VolumeMover(clusterContext).run(moves);
+                            new VolumeMover(clusterContext, () -> new StageProgress(progress))
+                                    .run(moves);
+                            moves.forEach(move -> progress.done(move.volume().name(), "moved"));
                             new Evacuation(clusterContext, apis)
                                     .remove(old.id(), old.manager(), agreed.reassignments());
                         },

@@ -97,6 +97,13 @@ record VolumeUsers(ClusterContext context, Apis apis) {
     }
 
     private List<JsonObject> running(Machine machine, String volume) {
+        if (apis.of(machine)
+                .disk()
+                .volumes()
+                .filter(report -> report.volumes().isEmpty())
+                .isPresent()) {
+            return List.of(); // it may have no engine to ask
+        }
         return apis.of(machine).containersWith(volume).stream()
                 .filter(each ->
                         Set.of("running", "paused", "restarting").contains(each.text("State")))

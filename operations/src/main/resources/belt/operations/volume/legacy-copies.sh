@@ -27,14 +27,12 @@ remove() {
 
 # retain DIRECTORY: takes the volume's content away, and prints where it is kept
 retain() {
+    mkdir "$1"
+    cat >"$1/metadata"
+    sync -f "$1"
     rm -f "$volume/belt-identity"
-    if ! rmdir "$data" 2>/dev/null; then
-        mkdir "$1"
-        cat >"$1/metadata"
-        sync -f "$1"
-        mv -T "$data" "$1/data"
-        echo "$1/data"
-    fi
+    mv -T "$data" "$1/data"
+    echo "$1/data"
 }
 
 mkdir -p "$data"
@@ -59,7 +57,8 @@ discard)
     ;;
 activate)
     [ -d "$copy/data" ] || { echo "another move has replaced the staged copy" >&2; exit 1; }
-    retain "$root/$4"
+    rm -f "$volume/belt-identity"
+    rmdir "$data" 2>/dev/null || retain "$root/$4"
     mv -T "$copy/data" "$data"
     sync -f "$data"
     remove "$copy"

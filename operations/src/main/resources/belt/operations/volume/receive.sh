@@ -33,6 +33,7 @@ if [ "$index" = ping ]; then
     exit
 fi
 
+[ -d "$5" ] || { echo "$5 was removed, or another move or restore replaced it" >&2; exit 1; }
 cd "$5"
 shift 5
 # Files are updated in place, which would corrupt names that are linked here but no longer at the source.

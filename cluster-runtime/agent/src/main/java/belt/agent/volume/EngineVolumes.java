@@ -267,7 +267,7 @@ public final class EngineVolumes implements LocalVolumes {
                     requireReplaceable(volume);
                     EngineVolume target =
                             catalog.create(volume, copy.metadata().labels(), Map.of());
-                    retainContent(target);
+                    retainContent(target, false);
                     // The identity takes effect with the rename: see identityOf.
                     new IdentityFile(identity, false).write(target.mountpoint());
                     CopyStore.rename(copy.data(), target.mountpoint());
@@ -294,7 +294,7 @@ public final class EngineVolumes implements LocalVolumes {
                                 "volume " + volume + " is no longer the copy that was replaced");
                     }
                     requireReplaceable(volume);
-                    retainContent(found);
+                    retainContent(found, true);
                     Files.createDirectory(found.mountpoint());
                     try {
                         catalog.remove(volume);
@@ -305,13 +305,16 @@ public final class EngineVolumes implements LocalVolumes {
     }
 
     /// Leaves a volume without `_data` and without an identity.
-    private void retainContent(EngineVolume volume) throws IOException, InterruptedException {
+    ///
+    /// @param evenIfEmpty undoing a move needs a copy of each of the task's volumes
+    private void retainContent(EngineVolume volume, boolean evenIfEmpty)
+            throws IOException, InterruptedException {
         if (catalog.mounted().contains(volume.name())) {
             throw conflict("a running container mounts volume " + volume.name());
         }
         Path data = volume.mountpoint();
         VolumeIdentity former = identityOf(volume);
-        if (former == null && isEmpty(volume)) {
+        if (!evenIfEmpty && former == null && isEmpty(volume)) {
             Files.deleteIfExists(data);
         } else {
             Copy copy =

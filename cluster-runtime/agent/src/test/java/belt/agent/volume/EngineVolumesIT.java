@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.agent.testing.PrivateEngine;
 import belt.core.BeltException;
 import belt.core.RandomId;
+import belt.linux.Command;
 import belt.model.InactiveCopy;
 import belt.model.LocalVolume;
 import belt.model.Meta;
@@ -203,5 +204,21 @@ class EngineVolumesIT {
         assertThat(volumes.list().find("memory")).isEmpty();
         assertThatThrownBy(() -> volumes.stage("bound", second, Map.of()))
                 .hasMessageContaining("options of its own");
+    }
+
+    @Test
+    void copiesSurvivePruningIfTheVolumesHaveAMountOfTheirOwn() throws Exception {
+        String directory = docker.engine.volumes().dataRoot().resolve("volumes").toString();
+        Command.of("mount", "--bind", directory, directory).output();
+        try {
+            volumes.retire(name, first);
+        } finally {
+            Command.of("umount", "--lazy", directory).output();
+        }
+        docker.restart();
+        docker.docker("volume", "prune", "-f");
+        assertThat(Path.of(copies().getFirst().directory(), "file"))
+                .startsWith(Path.of(directory))
+                .hasContent("first");
     }
 }
