@@ -78,7 +78,7 @@ public final class ServiceOps {
                                     null,
                                     0));
                 });
-        if (!isStored(service, 0)) {
+        if (!isStored(service, 0, false)) {
             throw SwarmTexts.nameTaken(spec.name());
         }
         return id;
@@ -94,6 +94,7 @@ public final class ServiceOps {
         change(
                 id,
                 version,
+                true,
                 (view, before) -> {
                     if (!before.spec().name().equals(spec.name())) {
                         throw SwarmTexts.unsupported("renaming services is not supported");
@@ -111,7 +112,13 @@ public final class ServiceOps {
 
     /// Changes a service that the caller has read at this version. The control loops write the update status to the
     /// same object, which is no conflict as long as the spec is still the one that the caller has read.
-    private void change(ServiceId id, long version, BiFunction<View, Service, Service> edit) {
+    ///
+    /// @param releasesClaims false for a rollback, which restores an older spec while the data stays where it is
+    private void change(
+            ServiceId id,
+            long version,
+            boolean releasesClaims,
+            BiFunction<View, Service, Service> edit) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             boolean stored =
                     store.read(
@@ -127,7 +134,7 @@ public final class ServiceOps {
                                         }
                                         return new Edited(edit.apply(view, before), now);
                                     })
-                            .isStoredBy(this);
+                            .isStoredBy(this, releasesClaims);
             if (stored) {
                 return;
             }
@@ -137,8 +144,8 @@ public final class ServiceOps {
 
     /// @param version the version that it was made from
     private record Edited(Service after, long version) {
-        boolean isStoredBy(ServiceOps ops) {
-            return ops.isStored(after, version);
+        boolean isStoredBy(ServiceOps ops, boolean releasesClaims) {
+            return ops.isStored(after, version, releasesClaims);
         }
     }
 
@@ -180,6 +187,7 @@ public final class ServiceOps {
         change(
                 id,
                 version,
+                false,
                 (view, before) -> {
                     ServiceSpec previous = before.previousSpec();
                     if (previous == null) {
@@ -199,22 +207,22 @@ public final class ServiceOps {
 
     /// @return false if the name was taken, or the version has changed in the meantime
     /// @throws belt.core.BeltException if a secret, config or network was removed in the meantime
-    private boolean isStored(Service service, long version) {
+    private boolean isStored(Service service, long version, boolean releasesClaims) {
         if (!Route.anyIn(service.spec().labels())) {
-            return isCommitted(service, version);
+            return isCommitted(service, version, releasesClaims);
         }
         synchronized (routes) {
             store.read(view -> {
                 RouteChecks.check(view, service.id(), service.spec());
                 return true;
             });
-            return isCommitted(service, version);
+            return isCommitted(service, version, releasesClaims);
         }
     }
 
-    private boolean isCommitted(Service service, long version) {
+    private boolean isCommitted(Service service, long version, boolean releasesClaims) {
         boolean stored =
-                commit.of(store.read(view -> storing(view, service, version)))
+                commit.of(store.read(view -> storing(view, service, version, releasesClaims)))
                         instanceof TxResult.Committed;
         if (!stored) {
             store.read(view -> {
@@ -240,7 +248,8 @@ public final class ServiceOps {
     }
 
     /// The transaction that stores the service unless something that it refers to was removed since it was checked.
-    private static Action[] storing(View view, Service service, long version) {
+    private static Action[] storing(
+            View view, Service service, long version, boolean releasesClaims) {
         var actions = new ArrayList<Action>();
         actions.add(new Action.PutService(service, version));
         List<String> files = FileReferences.ids(service.spec());
@@ -252,9 +261,7 @@ public final class ServiceOps {
             actions.add(new Action.RequireNetworks(networks));
         }
         actions.addAll(ServiceClaims.created(view, service));
-        // A rollback restores an older spec, but the data is where it is now.
-        UpdateStatus status = service.updateStatus();
-        if (status == null || status.state() != UpdateStatus.State.ROLLBACK_STARTED) {
+        if (releasesClaims) {
             actions.addAll(ServiceClaims.released(view, service));
         }
         return actions.toArray(Action[]::new);
