@@ -19,6 +19,11 @@ public record VolumeIdentity(String id, String copy, long generation) {
         return new VolumeIdentity(id, RandomId.next(), generation + 1);
     }
 
+    /// Whether this is a later copy of the same data set.
+    public boolean isNewerThan(VolumeIdentity other) {
+        return id.equals(other.id) && generation > other.generation;
+    }
+
     /// This identity with a generation above those of the others.
     public VolumeIdentity after(Stream<VolumeIdentity> others) {
         return new VolumeIdentity(

@@ -97,6 +97,8 @@ class UpgradeIT {
         released.belt("stack", "deploy", "--resolve-image", "never", "shop").succeeds();
         inTheTask("echo one >/data/rows");
         released.belt("volume", "backup", "shop_data").succeeds();
+        inTheTask("echo mistake >>/data/rows");
+        assertThat(restoredRows()).as("restored before the upgrade").isEqualTo("one");
         inTheTask("echo two >>/data/rows");
     }
 

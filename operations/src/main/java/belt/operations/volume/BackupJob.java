@@ -58,21 +58,36 @@ public record BackupJob(ServiceSummary service, BackupSettings settings) {
 
     /// The job's command, which only nodes of older versions run. Older clients read the volume and the repository from its arguments.
     public static List<String> commandForOlderNodes(BackupSettings settings) {
+        return List.of(
+                "sh",
+                "-c",
+                script("backup-on-older-node.sh"),
+                "backup-on-older-node",
+                settings.volume(),
+                settings.repository(),
+                settings.service(),
+                settings.before(),
+                Long.toString(settings.beforeTimeout().toSeconds()));
+    }
+
+    List<String> restoreCommandForOlderNodes(String snapshot, String directory) {
+        return List.of(
+                "sh",
+                "-c",
+                script("restore-on-older-node.sh"),
+                "restore",
+                volume(),
+                settings.repository(),
+                snapshot,
+                directory);
+    }
+
+    private static String script(String name) {
         try (InputStream script =
-                Objects.requireNonNull(
-                        BackupJob.class.getResourceAsStream("backup-on-older-node.sh"))) {
-            return List.of(
-                    "sh",
-                    "-c",
-                    installation() + new String(script.readAllBytes(), StandardCharsets.UTF_8),
-                    "backup-on-older-node",
-                    settings.volume(),
-                    settings.repository(),
-                    settings.service(),
-                    settings.before(),
-                    Long.toString(settings.beforeTimeout().toSeconds()));
+                Objects.requireNonNull(BackupJob.class.getResourceAsStream(name))) {
+            return installation() + new String(script.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new BeltException.Bug("the backup script is unreadable", e);
+            throw new BeltException.Bug("cannot read " + name, e);
         }
     }
 

@@ -67,7 +67,7 @@ public final class BackupRepository {
                         "node "
                                 + node.hostname()
                                 + " or a manager runs a version of beltd that is too old for this command")
-                .withDetail("upgrade the cluster, or restore with the version of belt that it runs")
+                .withDetail("upgrade it, or name another node")
                 .withRemedy("belt upgrade");
     }
 
@@ -148,7 +148,7 @@ public final class BackupRepository {
                                 ? "job " + name + " was stopped"
                                 : task.state().error());
             }
-            return log(task);
+            return log(manager().client(), task);
         } catch (BeltException.StillRunning e) {
             throw failure(e.getMessage() + ", and cancelled it; allow more time with --timeout");
         } finally {
@@ -166,9 +166,9 @@ public final class BackupRepository {
                 .findFirst();
     }
 
-    private List<String> log(TaskSummary task) throws InterruptedException {
+    static List<String> log(ClusterClient manager, TaskSummary task) {
         var lines = new ArrayList<String>();
-        try (LogStream log = manager().client().taskLogs(task.id(), -1, false)) {
+        try (LogStream log = manager.taskLogs(task.id(), -1, false)) {
             for (var line = log.next(); line.isPresent(); line = log.next()) {
                 lines.add(line.get().text());
             }

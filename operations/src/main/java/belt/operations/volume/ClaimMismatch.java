@@ -61,7 +61,7 @@ public enum ClaimMismatch {
                         .anyMatch(each ->
                                 !each.superseded()
                                         && each.identity() != null
-                                        && each.identity().isNewerThan(claimed))
+                                        && each.identity().generation() > claimed.generation())
                 ? Optional.of(OUTDATED)
                 : Optional.empty();
     }

@@ -106,7 +106,7 @@ public final class VolumeRestore {
     /// @return the restored volumes
     public List<String> run(String snapshot) throws InterruptedException {
         if (!new VolumeHandover(context, group, target).supportsIdentities()) {
-            throw BackupRepository.tooOld(target);
+            return runWithoutIdentities(snapshot);
         }
         choose(job, snapshot);
         for (ClaimedVolume other : group) {
@@ -144,6 +144,19 @@ public final class VolumeRestore {
         }
         handover.awaitServices();
         return chosenVolumes();
+    }
+
+    private List<String> runWithoutIdentities(String snapshot) throws InterruptedException {
+        if (volume.claim().identity() != null) {
+            throw BackupRepository.tooOld(target);
+        }
+        for (ClaimedVolume other : group) {
+            if (!other.name().equals(volume.name())) {
+                leaveUnchanged(other);
+            }
+        }
+        new LegacyRestore(context, job, volume, target).run(snapshot);
+        return List.of(volume.name());
     }
 
     /// A snapshot of another data set begins a new one, so that later backups expire the snapshots of neither.
@@ -213,17 +226,27 @@ public final class VolumeRestore {
     /// Deals with a volume of the same task that was not captured with the snapshot. It must not stay behind on another node.
     private void handleUncaptured(ClaimedVolume other, String snapshot)
             throws InterruptedException {
-        String problem =
-                "volume "
-                        + other.name()
-                        + " belongs to the same task and was not captured with this snapshot";
+
         Optional<BackupJob> own = BackupJob.find(other.services(), other.name());
         if (own.isPresent()
                 && affected().contains(other.name())
                 && snapshot.equals(SnapshotChoice.LATEST)) {
-            context.out().warn(problem + ": it gets its own latest snapshot");
+            context.out().warn(uncaptured(other) + ": it gets its own latest snapshot");
             choose(own.get(), snapshot);
-        } else if (!changesNode()) {
+        } else {
+            leaveUnchanged(other);
+        }
+    }
+
+    private static String uncaptured(ClaimedVolume other) {
+        return "volume "
+                + other.name()
+                + " belongs to the same task and was not captured with this snapshot";
+    }
+
+    private void leaveUnchanged(ClaimedVolume other) {
+        String problem = uncaptured(other);
+        if (!changesNode()) {
             context.out().warn(problem + ": it keeps its data");
         } else {
             throw new BeltException.Refused(

@@ -17,4 +17,5 @@ if [ -n "$before" ]; then
 fi
 cd "${data%/*}"
 restic backup --host belt --tag "$volume" "${data##*/}"
+restic snapshots --compact --tag "$volume"
 echo "upgrade this node to get consistent snapshots, repository checks and retention"
