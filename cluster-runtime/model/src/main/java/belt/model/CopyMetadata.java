@@ -61,7 +61,7 @@ public record CopyMetadata(
         return left.isNegative() ? Duration.ZERO : left;
     }
 
-    /// Whether a claim for the copy's node may refer to it. A claim without an identity may refer to any complete copy.
+    /// Whether a claim may refer to it. A claim without an identity may refer to any complete copy.
     public boolean isNamedBy(String claimedVolume, @Nullable VolumeIdentity identity) {
         return state != State.INCOMPLETE
                 && volume.equals(claimedVolume)

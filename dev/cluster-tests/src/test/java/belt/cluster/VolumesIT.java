@@ -124,7 +124,7 @@ class VolumesIT extends SharedCluster {
         sh.ok("belt rm -y --accept-risk data-loss node4");
         sh.await("belt why shop_db", ".*volume shop_data is on node4.*");
         assertThat(sh.ok("belt volume restore -y --accept-risk data-loss shop_data node2 2>&1"))
-                .containsPattern("it is \\w{8}, made at 20");
+                .containsPattern(" \\w{8}, made at 20");
         assertRows(1001, "node2");
     }
 

@@ -35,6 +35,9 @@ final class GroupMove {
             NodeCopies atSource,
             NodeCopies atTarget) {}
 
+    /// Stays free on the target, for the activation and for its other writers.
+    private static final long RESERVE_BYTES = 64 << 20;
+
     private final ClusterContext context;
     private final Apis apis;
     private final List<ClaimedVolume> group;
@@ -153,14 +156,22 @@ final class GroupMove {
                             context.interrupts()));
             freeBytes = staged.freeBytes();
         }
-        long neededBytes = parts.stream().mapToLong(part -> part.size().diskBytes()).sum();
-        if (neededBytes > freeBytes) {
+        if (!parts.isEmpty()) {
+            requireSpace(
+                    parts.stream().mapToLong(part -> part.size().neededBytes()).sum(), freeBytes);
+        }
+    }
+
+    private void requireSpace(long neededBytes, long freeBytes) {
+        if (neededBytes + RESERVE_BYTES > freeBytes) {
             throw new BeltException.Refused(
                             VolumeProblem.CANNOT_MOVE,
                             "volume "
                                     + names()
-                                    + " takes "
+                                    + " needs "
                                     + new ByteSize(neededBytes)
+                                    + " plus a reserve of "
+                                    + new ByteSize(RESERVE_BYTES)
                                     + ", and "
                                     + target.name()
                                     + " has "
@@ -197,6 +208,9 @@ final class GroupMove {
                         progress);
             }
         }
+        if (!transfers.isEmpty()) {
+            requireSpace(0, target.freeBytes(transfers.getFirst().destination()));
+        }
         requireIdleSource();
         for (Part part : parts) {
             source.findReported(part.volume())
@@ -204,6 +218,7 @@ final class GroupMove {
                     .ifPresent(identity -> sourceIdentities.put(part.volume(), identity));
             part.atTarget().seal(part.identity());
         }
+        requireSameGroup();
         if (identities) {
             return parts.stream().collect(Collectors.toMap(Part::volume, Part::identity));
         }
@@ -214,6 +229,23 @@ final class GroupMove {
             part.atTarget().activate(part.identity());
         }
         return Map.of();
+    }
+
+    /// A deployment during the move may have given the tasks another volume.
+    private void requireSameGroup() throws InterruptedException {
+        List<ClaimedVolume> all = ClaimedVolume.list(apis.manager().client());
+        String first = group.getFirst().name();
+        for (ClaimedVolume volume : VolumeMove.together(all, ClaimedVolume.require(all, first))) {
+            if (group.stream().noneMatch(each -> each.name().equals(volume.name()))) {
+                throw new BeltException.Conflict(
+                                VolumeProblem.IN_USE,
+                                "the tasks of volume "
+                                        + first
+                                        + " now also use volume "
+                                        + volume.name())
+                        .withRemedy("belt volume move " + first + " " + target.name());
+            }
+        }
     }
 
     /// Asks the source itself: the handover does not wait for the tasks of a node that has lost contact with the leader.

@@ -67,6 +67,18 @@ record MoveNode(ClusterContext context, NodeSummary node, Machine machine, SshSe
                 .isEmpty();
     }
 
+    long freeBytes(String directory) throws InterruptedException {
+        String[] blocks =
+                session.require(
+                                "read the free space",
+                                RemoteCommand.of(List.of("stat", "-f", "-c", "%a %S", directory))
+                                        .root())
+                        .stdout()
+                        .strip()
+                        .split(" ", 2);
+        return Long.parseLong(blocks[0]) * Long.parseLong(blocks[1]);
+    }
+
     void requireUnused(String volume) {
         new VolumeUsers(context, Apis.of(context)).requireNone(machine, volume);
     }

@@ -80,9 +80,7 @@ public record RetainedCopy(NodeSummary node, InactiveCopy copy, boolean claimed)
                 copy,
                 claims.stream()
                         .anyMatch(claim ->
-                                claim.nodeId().equals(node.id())
-                                        && copy.metadata()
-                                                .isNamedBy(claim.volume(), claim.identity())));
+                                copy.metadata().isNamedBy(claim.volume(), claim.identity())));
     }
 
     public static RetainedCopy require(List<RetainedCopy> all, String id) {

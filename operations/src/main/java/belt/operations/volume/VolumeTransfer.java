@@ -51,9 +51,8 @@ record VolumeTransfer(
                                 Integer.toString(index),
                                 destination,
                                 live ? "--whole-file" : "--ignore-times"));
-        if (size.holeBytes() > 0) {
-            request.add("--sparse");
-        }
+        // Never both: some versions then keep old bytes where a file now ends in zeros.
+        request.add(size.holeBytes() > 0 ? "--sparse" : "--inplace");
         if (size.holeBytes() > size.diskBytes()) {
             request.add("--compress"); // rsync sends holes as zeros
         }

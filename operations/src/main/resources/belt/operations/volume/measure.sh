@@ -1,9 +1,10 @@
 #!/bin/sh
 # measure.sh DIRECTORY
-# Prints the disk usage in KiB, the total length of the files in bytes, and the bytes in holes.
+# Prints the disk usage in KiB, the total length of the files in bytes, the bytes in holes, and the bytes that the largest file uses.
 # These are estimates: files may come and go meanwhile.
 set -eu
 cd "$1"
 du -sk . 2>/dev/null | cut -f1
 find . -type f -exec stat -c '%s %b' {} + 2>/dev/null |
-    awk '{ bytes += $1; hole = $1 - $2 * 512; if (hole >= 4096) holes += hole } END { printf "%.0f\n%.0f\n", bytes, holes }'
+    awk '{ bytes += $1; hole = $1 - $2 * 512; if (hole >= 4096) holes += hole; if ($2 > blocks) blocks = $2 }
+        END { printf "%.0f\n%.0f\n%.0f\n", bytes, holes, blocks * 512 }'

@@ -36,12 +36,12 @@ fi
 [ -d "$5" ] || { echo "$5 was removed, or another move or restore replaced it" >&2; exit 1; }
 cd "$5"
 shift 5
-# Files are updated in place, which would corrupt names that are linked here but no longer at the source.
+# Files may be updated in place, which would corrupt names that are linked here but no longer at the source.
 find . ! -type d -links +1 -print0 >"../linked"
 xargs -0 rm -f <"../linked"
 rm "../linked"
 status=0
-rsync -e "sh $dir/shell" --blocking-io -aHAXX --numeric-ids --inplace --delete --modify-window=-1 \
+rsync -e "sh $dir/shell" --blocking-io -aHAXX --numeric-ids --delete --modify-window=-1 \
     --info=progress2 --outbuf=N "$@" source:./ . 3<&0 4>&1 >&2 || status=$?
 sync -f .
 exit "$status"

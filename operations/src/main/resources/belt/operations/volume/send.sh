@@ -16,4 +16,8 @@ if ! expr "x$request" : 'x[0-9]\{1,4\} -[lWHogDtpAXrISz]*e[0-9]*\.[A-Za-z.]*$' >
 fi
 shift "${request% *}"
 cd "$1"
-exec rsync --server --sender "${request#* }" --numeric-ids --inplace . ./
+case ${request%%e*} in
+*S*) set -- ;;
+*) set -- --inplace ;;
+esac
+exec rsync --server --sender "${request#* }" --numeric-ids "$@" . ./

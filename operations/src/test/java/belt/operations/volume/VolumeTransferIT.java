@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Copies directories with the real rsync, ssh and sshd on the loopback interface.
 class VolumeTransferIT {
@@ -88,8 +88,9 @@ class VolumeTransferIT {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void copiesEveryKindOfFileAndChangesThatKeepSizeAndTime(boolean direct) throws Exception {
+    @CsvSource({"true,true", "true,false", "false,true"})
+    void copiesEveryKindOfFileAndChangesThatKeepSizeAndTime(boolean direct, boolean holes)
+            throws Exception {
         sh(
                 """
                 cd old; chown 70:71 .; chmod 2750 .
@@ -103,6 +104,9 @@ class VolumeTransferIT {
                 os.setxattr('sparse', 'system.posix_acl_access', struct.pack('<I', 2) + b''.join(struct.pack('<HHi', *e) for e in entries))
                 END
                 """);
+        if (!holes) {
+            sh("echo dense >old/sparse");
+        }
         try (RsyncLink link =
                 direct
                         ? direct(Ports.free(), "127.0.0.1").orElseThrow()
@@ -113,6 +117,7 @@ class VolumeTransferIT {
                     cd old; touch -r table ../time
                     echo changed | dd of=table bs=4k seek=100 conv=notrunc
                     dd if=/dev/zero of=table bs=4k seek=500 count=50 conv=notrunc
+                    dd if=/dev/zero of=table bs=64k seek=191 count=1 conv=notrunc
                     touch -r ../time table
                     rm -r b gone directory; echo two >b; touch -r a b; echo file >directory
                     """);

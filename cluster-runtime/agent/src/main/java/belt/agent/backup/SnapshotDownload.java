@@ -48,6 +48,12 @@ record SnapshotDownload(Restic restic) {
         for (int attempt = 1; ; attempt++) {
             restic.programs().run("rm", "-rf", target.toString()).require("clearing " + target);
             Programs.Result result = restic.run(restic.programs().scratch(), arguments);
+            if (Files.notExists(directory)) {
+                throw new BackupFailure(
+                        "the staged copy of "
+                                + snapshot.volume()
+                                + " was removed, or another move or restore replaced it");
+            }
             if (result.succeeded()
                     || attempt == ATTEMPTS
                     || result.err().contains("no space left")) {

@@ -124,7 +124,7 @@ public final class ClaimReconciler {
                 }
             }
             if (!changed || round == MAX_ROUNDS) {
-                disk.expire(reply.claims());
+                disk.expire(reply.claims(), reply.conflicts().keySet());
                 return new Outcome(node, held, reply, failures);
             }
         }

@@ -11,12 +11,12 @@ import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -45,6 +45,9 @@ final class CopyStore {
         }
     }
 
+    /// Copies as they are stored, with the age that could not be written.
+    private final Map<Copy, Duration> unsavedAges = new HashMap<>();
+
     private final VolumeCatalog catalog;
     private final Path volumes;
     private final Path besideVolumes;
@@ -63,12 +66,15 @@ final class CopyStore {
         for (Path directory : directories()) {
             if (!isTrash(directory) && Files.isDirectory(directory.resolve("data"))) {
                 try {
+                    Copy stored = read(directory);
                     copies.add(
                             new Copy(
                                     directory,
-                                    CODEC.decode(
-                                            Files.readAllBytes(directory.resolve("metadata")))));
-                } catch (NoSuchFileException | MalformedException e) {
+                                    stored.metadata()
+                                            .withAge(
+                                                    unsavedAges.getOrDefault(
+                                                            stored, stored.metadata().age()))));
+                } catch (IOException | MalformedException e) {
                     LOG.warn("ignoring the volume copy in {}: {}", directory, e.toString());
                 }
             }
@@ -79,6 +85,21 @@ final class CopyStore {
     /// Whether it has neither copies nor remains of any.
     boolean isEmpty() throws IOException {
         return directories().isEmpty();
+    }
+
+    private static Copy read(Path directory) throws IOException {
+        return new Copy(directory, CODEC.decode(Files.readAllBytes(directory.resolve("metadata"))));
+    }
+
+    /// Keeps the age in memory if it cannot be written, so that copies also expire on a full disk.
+    void saveAge(Copy copy, Duration age) throws IOException {
+        Copy stored = read(copy.directory());
+        try {
+            copy.update(stored.metadata().withAge(age));
+            unsavedAges.remove(stored);
+        } catch (IOException _) {
+            unsavedAges.put(stored, age);
+        }
     }
 
     /// Writes the metadata of a new copy. The caller supplies its data.

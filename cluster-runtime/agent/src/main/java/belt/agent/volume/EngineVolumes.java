@@ -2,6 +2,7 @@ package belt.agent.volume;
 
 import belt.agent.problem.AgentProblem;
 import belt.agent.volume.CopyStore.Copy;
+import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.FileFailure;
@@ -80,7 +81,20 @@ public final class EngineVolumes implements LocalVolumes {
                     List<Copy> copies = store().list();
                     var volumes = new ArrayList<LocalVolume>();
                     for (EngineVolume volume : local) {
-                        Optional<IdentityFile> file = identityOf(volume, copies);
+                        Optional<IdentityFile> file;
+                        try {
+                            file = identityOf(volume, copies);
+                        } catch (IOException e) {
+                            LOG.warn(
+                                    "reading the identity of volume {} failed: {}",
+                                    volume.name(),
+                                    e.toString());
+                            volumes.add(new LocalVolume(volume.name(), false, null, false));
+                            continue;
+                        }
+                        if (file.isPresent()) {
+                            noteExternalData(volume);
+                        }
                         volumes.add(
                                 new LocalVolume(
                                         volume.name(),
@@ -146,6 +160,7 @@ public final class EngineVolumes implements LocalVolumes {
                         Files.createDirectories(data);
                     }
                     new IdentityFile(identity, false).write(data);
+                    Files.deleteIfExists(IdentityFile.externalMark(data));
                 });
     }
 
@@ -384,7 +399,7 @@ public final class EngineVolumes implements LocalVolumes {
     }
 
     @Override
-    public void expire(Collection<VolumeClaim> claims) {
+    public void expire(Collection<VolumeClaim> claims, Set<String> endangered) {
         Deadline due = Objects.requireNonNull(nextExpiry.get());
         if (!due.passed() || !nextExpiry.compareAndSet(due, Deadline.in(EXPIRY_INTERVAL))) {
             return;
@@ -394,7 +409,7 @@ public final class EngineVolumes implements LocalVolumes {
                 .name("volume-expiry")
                 .start(() -> {
                     try {
-                        age(current, EXPIRY_INTERVAL);
+                        age(current, endangered, EXPIRY_INTERVAL);
                     } catch (BeltException e) {
                         LOG.warn("{}", e.getMessage());
                     } catch (InterruptedException _) {
@@ -405,7 +420,8 @@ public final class EngineVolumes implements LocalVolumes {
 
     /// Deletes the copies whose time had run out before, and adds to the age of the others. The wall clock plays no part, so neither a
     /// jump nor the time that the node was off or isolated counts.
-    void age(Collection<VolumeClaim> claims, Duration elapsed) throws InterruptedException {
+    void age(Collection<VolumeClaim> claims, Set<String> endangered, Duration elapsed)
+            throws InterruptedException {
         String purpose = "expire the copies of volumes";
         for (Copy copy : locked(purpose, () -> store().list())) {
             CopyMetadata metadata = copy.metadata();
@@ -414,6 +430,8 @@ public final class EngineVolumes implements LocalVolumes {
                     claims.stream()
                                     .anyMatch(claim ->
                                             metadata.isNamedBy(claim.volume(), claim.identity()))
+                            || (metadata.state() != State.INCOMPLETE
+                                    && endangered.contains(metadata.volume()))
                             || (expired && isBeingWritten(copy));
             change(
                     purpose,
@@ -428,9 +446,9 @@ public final class EngineVolumes implements LocalVolumes {
                                     metadata.volume());
                             delete(copy);
                         } else {
-                            copy.update(
-                                    metadata.withAge(
-                                            needed ? Duration.ZERO : metadata.age().plus(elapsed)));
+                            store().saveAge(
+                                            copy,
+                                            needed ? Duration.ZERO : metadata.age().plus(elapsed));
                         }
                     });
         }
@@ -485,11 +503,36 @@ public final class EngineVolumes implements LocalVolumes {
         return IdentityFile.read(volume.mountpoint())
                 .filter(file ->
                         Files.isDirectory(volume.mountpoint())
+                                && !(Files.exists(IdentityFile.externalMark(volume.mountpoint()))
+                                        && isEmpty(volume))
                                 && copies.stream()
                                         .noneMatch(copy ->
                                                 copy.metadata()
                                                         .isNamedBy(
                                                                 volume.name(), file.identity())));
+    }
+
+    private static void noteExternalData(EngineVolume volume) {
+        Path mark = IdentityFile.externalMark(volume.mountpoint());
+        try {
+            if (Files.notExists(mark)
+                    && (volume.options().containsKey("device") || isElsewhere(volume.mountpoint()))
+                    && !isEmpty(volume)) {
+                AtomicFile.of(mark).write("");
+            }
+        } catch (IOException e) {
+            LOG.warn("writing {} failed: {}", mark, e.toString());
+        }
+    }
+
+    private static boolean isElsewhere(Path data) throws IOException {
+        return Files.isSymbolicLink(data)
+                || (Files.exists(data)
+                        && !Files.getAttribute(data, "unix:dev")
+                                .equals(
+                                        Files.getAttribute(
+                                                data.resolveSibling("..").normalize(),
+                                                "unix:dev")));
     }
 
     private Optional<Copy> findCopy(String volume, String id)
@@ -547,13 +590,7 @@ public final class EngineVolumes implements LocalVolumes {
                             + " has a driver or options of its own, so its data cannot be replaced");
         }
         Path data = volume.mountpoint();
-        if (Files.isSymbolicLink(data)
-                || (Files.exists(data)
-                        && !Files.getAttribute(data, "unix:dev")
-                                .equals(
-                                        Files.getAttribute(
-                                                data.resolveSibling("..").normalize(),
-                                                "unix:dev")))) {
+        if (isElsewhere(data)) {
             throw conflict(
                     data
                             + " is a symbolic link or on a file system of its own, so it cannot be replaced");

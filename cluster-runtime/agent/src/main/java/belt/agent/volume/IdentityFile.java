@@ -49,9 +49,17 @@ record IdentityFile(VolumeIdentity identity, boolean superseded) {
     }
 
     static void delete(Path data) throws IOException {
-        if (Files.deleteIfExists(path(data))) {
+        Files.deleteIfExists(path(data));
+        Files.deleteIfExists(externalMark(data));
+        if (Files.exists(data.resolveSibling("."))) {
             AtomicFile.syncFolder(data.resolveSibling("."));
         }
+    }
+
+    /// Exists once the volume has had files outside the engine's disk. If such a volume is empty, its disk is probably not mounted, and the
+    /// identity does not count.
+    static Path externalMark(Path data) {
+        return data.resolveSibling("belt-external");
     }
 
     private static Path path(Path data) {

@@ -4,6 +4,7 @@ import belt.model.NodeVolumes;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
 import java.util.Collection;
+import java.util.Set;
 
 /// The volumes on this node's disk. Every change is durable when its method returns, and can be repeated after a crash.
 public interface LocalVolumes {
@@ -24,8 +25,9 @@ public interface LocalVolumes {
 
     /// Lets staged and retained copies age, and deletes the expired ones in the background. Call it periodically.
     ///
-    /// @param claims just received from the leader; they include all claims that name this node
-    default void expire(Collection<VolumeClaim> claims) {}
+    /// @param claims just received from the leader; they include all claims that name this node or a retained volume
+    /// @param endangered the volumes whose claimed copy is unavailable or in doubt; their copies are kept
+    default void expire(Collection<VolumeClaim> claims, Set<String> endangered) {}
 
     /// Whether there are copies, and it is time to call {@link #expire}.
     default boolean isExpiryDue() throws InterruptedException {

@@ -19,6 +19,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,8 +85,8 @@ class EngineVolumesIT {
                                 false,
                                 claimed,
                                 false));
-        volumes.age(claims, Duration.ofDays(days));
-        volumes.age(claims, Duration.ZERO);
+        volumes.age(claims, Set.of(), Duration.ofDays(days));
+        volumes.age(claims, Set.of(), Duration.ZERO);
     }
 
     @Test
@@ -179,6 +180,7 @@ class EngineVolumesIT {
     void aRetainedCopyExpiresAfterSevenDaysInWhichNoClaimNamesIt() throws Exception {
         volumes.retire(name, first);
         pass(365, first);
+        volumes.age(List.of(), Set.of(name), Duration.ofDays(365));
         pass(6, second);
         Path directory = Path.of(copies().getFirst().directory());
         assertThat(directory.resolve("file")).hasContent("first");
@@ -204,6 +206,10 @@ class EngineVolumesIT {
         assertThat(volumes.list().find("memory")).isEmpty();
         assertThatThrownBy(() -> volumes.stage("bound", second, Map.of()))
                 .hasMessageContaining("options of its own");
+        Files.delete(data.resolve("file")); // as if its disk were not mounted
+        assertThat(volumes.list().find("bound").orElseThrow().identity()).isNull();
+        volumes.identify("bound", second);
+        assertThat(volumes.list().find("bound").orElseThrow().identity()).isEqualTo(second);
     }
 
     @Test

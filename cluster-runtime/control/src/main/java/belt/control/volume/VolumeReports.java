@@ -3,6 +3,7 @@ package belt.control.volume;
 import belt.api.Message;
 import belt.model.LocalVolume;
 import belt.model.NodeId;
+import belt.model.NodeState;
 import belt.model.NodeVolumes;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -107,7 +109,10 @@ public final class VolumeReports {
                         .collect(Collectors.toSet());
         List<VolumeClaim> claims =
                 view.claims().stream()
-                        .filter(claim -> claim.node().equals(node) || held.contains(claim.volume()))
+                        .filter(claim ->
+                                claim.node().equals(node)
+                                        || held.contains(claim.volume())
+                                        || report.volumes().retained().contains(claim.volume()))
                         .toList();
         var conflicts = new HashMap<String, String>();
         for (VolumeClaim claim : claims) {
@@ -115,6 +120,11 @@ public final class VolumeReports {
                 VolumeLocations.findConflict(
                                 view, claim, view.supportsResources() ? report.volumes() : null)
                         .ifPresent(text -> conflicts.put(claim.volume(), text));
+            } else if (report.volumes().retained().contains(claim.volume())
+                    && !isAvailable(view, claim)) {
+                conflicts.put(
+                        claim.volume(),
+                        "the claimed copy of volume " + claim.volume() + " is not available");
             }
         }
         return new Message.VolumeClaims(report.number(), stored, claims, conflicts);
@@ -154,5 +164,19 @@ public final class VolumeReports {
         if (!removals.isEmpty()) {
             var _ = proposer.propose(removals); // repeated when the next node is removed
         }
+    }
+
+    /// Whether the claim's node is up and does not contradict the claim. If not, a retained copy may be the last one.
+    private static boolean isAvailable(View view, VolumeClaim claim) {
+        return view.node(claim.node())
+                        .filter(node -> node.status().state() != NodeState.DOWN)
+                        .isPresent()
+                && view.find(NodeVolumes.KIND, claim.node().value())
+                        .map(held ->
+                                held.find(claim.volume())
+                                        .filter(own ->
+                                                Objects.equals(own.identity(), claim.identity()))
+                                        .isPresent())
+                        .orElse(true);
     }
 }
