@@ -185,11 +185,6 @@ public final class EngineImages {
                 .contains("io.containerd.snapshotter");
     }
 
-    /// The digests of an image's uncompressed layers, the lowest first.
-    public List<String> layers(String id) throws InterruptedException {
-        return names(api.get("/images/" + id + "/json").path("RootFS").path("Layers"));
-    }
-
     /// Whether a registry confirms that it has an image; false also if it refuses the request or does not answer.
     ///
     /// @param reference `repository@digest`

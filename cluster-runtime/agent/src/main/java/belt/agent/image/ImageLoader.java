@@ -1,7 +1,9 @@
 package belt.agent.image;
 
 import belt.core.BeltException;
+import belt.core.RandomId;
 import belt.core.image.ClusterImage;
+import belt.core.tar.TarInput;
 import belt.engine.DockerEngine;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -12,6 +14,7 @@ import java.nio.channels.Pipe;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -69,12 +72,39 @@ record ImageLoader(DockerEngine engine, ImageStore store, ImageFetcher fetcher) 
     /// Gives the engine the layers that it needs to export an image.
     ///
     /// @return the name under which it can be exported
-    String complete(String id, ImageArchive.Incomplete image)
-            throws IOException, InterruptedException {
+    String complete(ImageArchive.Incomplete image) throws IOException, InterruptedException {
         String name = localName(String.valueOf(image.config().get("digest")));
-        List<String> layers = engine.images().layers(id);
+        List<String> layers = readConfig(image).layers();
         send(name, out -> new OciArchive(out, store.blobs()).complete(image, layers, name));
         return name;
+    }
+
+    /// The engine neither exports nor shows the configuration of an incomplete image, but does so for one that has no layers to miss.
+    private ImageConfig readConfig(ImageArchive.Incomplete image)
+            throws IOException, InterruptedException {
+        String digest = String.valueOf(image.config().get("digest"));
+        String name = new ClusterImage("belt/config", RandomId.next(), "").name();
+        send(
+                name,
+                out -> new OciArchive(out, store.blobs()).finish(name, image.config(), List.of()));
+        try {
+            return engine.images()
+                    .save(
+                            name,
+                            archive -> {
+                                var tar = new TarInput(archive);
+                                for (Optional<String> file = tar.nextFile();
+                                        file.isPresent();
+                                        file = tar.nextFile()) {
+                                    if (file.get().endsWith(ClusterImage.hex(digest))) {
+                                        return ImageConfig.parse(tar.readAllBytes());
+                                    }
+                                }
+                                throw image;
+                            });
+        } finally {
+            engine.images().untag(name);
+        }
     }
 
     /// The digests of the images that were loaded from the store. Those built or pulled here have differently compressed layers.

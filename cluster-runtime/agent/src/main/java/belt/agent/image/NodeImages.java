@@ -203,8 +203,7 @@ public final class NodeImages {
             return digest;
         } catch (ImageArchive.Incomplete e) {
             LOG.info("completing image {} with layers from the store", id);
-            return export(
-                    new ImageLoader(engine, store, exchange().fetcher()).complete(id, e), store);
+            return export(new ImageLoader(engine, store, exchange().fetcher()).complete(e), store);
         }
     }
 

@@ -76,7 +76,8 @@ final class OciArchive {
         return descriptor(type, hex, content.length);
     }
 
-    private void finish(String name, Map<?, ?> config, List<Object> layers) throws IOException {
+    /// Ends the archive with a manifest of these OCI descriptors.
+    void finish(String name, Map<?, ?> config, List<Object> layers) throws IOException {
         Map<String, Object> manifest =
                 document(
                         "manifest.v1+json",
