@@ -8,15 +8,18 @@ import org.junit.jupiter.api.Test;
 
 /// One short seed of `dev/data-faults`, with steps that are chosen to cover the most in two minutes.
 class DataFaultsIT {
-    private static final String STEPS =
-            "docker-deploy,move+power-loss,deploy,backup/backup,restore";
+    private static final String STEPS = "docker-deploy,move+power-loss,backup/backup,restore";
+
+    /// With this seed the database is updated start-first, the target of the move loses power at its end, and the database
+    /// is restored to the other engine.
+    private static final String SEED = "166";
 
     @Test
     void noAcknowledgedRowIsLost() throws Exception {
         Needs.assumeMet();
         List.of("restic", "rsync", "haproxy", "pg_ctlcluster", "python3", "mkfs.ext4")
                 .forEach(Needs::assumeProgram);
-        var test = new DataFaults(Operator.CLONE, List.of("--seeds", "1", "--steps", STEPS));
+        var test = new DataFaults(Operator.CLONE, List.of("--seeds", SEED, "--steps", STEPS));
         assertThat(test.run()).as("failed seeds; the test's output has the report").isEmpty();
     }
 }

@@ -71,7 +71,7 @@ final class Actions {
                         .formatted(order, data.service()));
         shell.checks.await("the update runs", () -> client.container().hasVariable("MISTAKE=1"));
         return new Action(
-                "belt service rollback " + data.service(),
+                "belt service update --rollback " + data.service(),
                 () ->
                         Checks.require(
                                 !client.container().hasVariable("MISTAKE=1"),

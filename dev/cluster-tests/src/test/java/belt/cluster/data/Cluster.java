@@ -41,6 +41,7 @@ final class Cluster {
         shell.run("bash \"$RESOURCES/build-context.sh\"");
         shell.run("cp \"$RESOURCES/belt.yaml\" \"$RESOURCES/compose.yaml\" .");
         Files.writeString(shell.directory.resolve("password.txt"), "correct horse");
+        shell.run("chmod 600 password.txt");
         shell.run("belt cluster new --driver local app");
         shell.run("belt use app");
         machines.create(MANAGER, false);

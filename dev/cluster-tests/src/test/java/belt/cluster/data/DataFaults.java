@@ -58,10 +58,10 @@ public final class DataFaults {
         while (passed.size() + failed.size() < seeds.size()) {
             runUntilFailure(seeds.subList(passed.size() + failed.size(), seeds.size()));
         }
-        System.out.printf("%n%-18s %5s %9s%n", "OPERATION OR FAULT", "RUNS", "REPEATED");
+        System.out.printf("%n%-24s %5s %9s%n", "OPERATION OR FAULT", "RUNS", "REPEATED");
         exitCodes.forEach((name, codes) ->
                 System.out.printf(
-                        "%-18s %5d %9d%n",
+                        "%-24s %5d %9d%n",
                         name, codes.size(), codes.stream().filter(code -> code != 0).count()));
         System.out.printf(
                 "%d of %d seeds passed in %.0f s%s%n",
@@ -85,7 +85,7 @@ public final class DataFaults {
         try {
             long began = System.nanoTime();
             cluster.create();
-            runner.makeFirstBackups();
+            runner.backUpAll();
             System.out.printf("cluster created and backed up in %.0f s%n", secondsSince(began));
             for (; index < seeds.size(); index++) {
                 int seed = seeds.get(index);

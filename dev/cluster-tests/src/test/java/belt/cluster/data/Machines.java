@@ -93,6 +93,11 @@ final class Machines {
 
     private void boot(String name) throws Exception {
         requireDone(provider.start(List.of(machine(name))));
+        mountBackups(name);
+    }
+
+    /// Needed after each boot.
+    void mountBackups(String name) throws Exception {
         String device =
                 Command.of("mountpoint", "-d", backupDisk().toString())
                         .output()

@@ -2,6 +2,7 @@ package belt.cluster.data;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /// Prepares the slow operations, which add, lose or change whole nodes.
@@ -84,38 +85,47 @@ final class NodeActions {
                 () -> actions.requireOn(data, node));
     }
 
-    /// The group grows to two machines that get an unclaimed volume each. Both become idle together, and only the one
-    /// whose volume is deleted may be removed.
+    /// The group adds a machine, which gets an unclaimed volume and becomes idle. It must stay until the volume is deleted.
     Action autoscale() throws Exception {
         Shell.Job controller = shell.start("belt cluster autoscale");
         shell.run(
-                "docker service create -d --no-resolve-image --name uploads --replicas 2 --replicas-max-per-node 1 --stop-signal KILL --constraint node.labels.tier==pool --mount source=uploads,target=/data hello");
-        for (String node : List.of("pool1", "pool2")) {
-            Path volume = machines.volume(node, "uploads");
-            shell.checks.await(node + " is added and gets a task", () -> Files.isDirectory(volume));
-            Files.writeString(volume.resolve("upload"), "the only copy");
-        }
+                "docker service create -d --no-resolve-image --name uploads --stop-signal KILL --constraint node.labels.tier==pool --mount source=uploads,target=/data hello");
+        Path volume = machines.volume("pool1", "uploads");
+        shell.checks.await("pool1 is added and gets a task", () -> Files.isDirectory(volume));
+        Path upload = Files.writeString(volume.resolve("upload"), "the only copy");
         return new Action(
                 "belt service rm -y uploads",
                 () -> {
-                    for (String node : List.of("pool2", "pool1")) {
-                        Checks.require(
-                                Files.exists(machines.volume(node, "uploads").resolve("upload")),
-                                "the autoscaler removed " + node + " with its data");
-                        machines.ssh(node, "until docker volume rm uploads; do sleep 1; done");
-                        shell.checks.await(
-                                "the empty machine " + node + " is removed",
-                                () -> !machines.names().contains(node));
-                    }
                     shell.checks.await(
-                            "the removed nodes have left",
-                            () ->
-                                    cluster.list("/nodes").stream()
-                                            .noneMatch(node ->
-                                                    node.text("Description", "Hostname")
-                                                            .startsWith("pool")));
+                            "the autoscaler decides to keep pool1",
+                            () -> {
+                                Checks.require(
+                                        !controller.process().waitFor(Duration.ofSeconds(2)),
+                                        "the autoscaler has exited");
+                                Checks.require(
+                                        Files.exists(upload),
+                                        "the autoscaler removed pool1 with its data");
+                                return shell.run("belt why pool").contains("stays: it holds");
+                            });
+                    machines.ssh("pool1", "until docker volume rm uploads; do sleep 1; done");
+                    shell.checks.await(
+                            "the empty machine is removed",
+                            () -> !machines.names().contains("pool1"));
                     controller.process().destroy();
                     shell.await(controller);
+                });
+    }
+
+    /// Unlike an upgrade of beltd, this drains the node.
+    Action upgradeWithReboot(DataSet data, String worker) throws Exception {
+        Path root = machines.root(worker);
+        return new Action(
+                "belt upgrade -y --reboot " + worker,
+                () -> {
+                    Checks.require(
+                            !machines.root(worker).equals(root), worker + " was not rebooted");
+                    machines.mountBackups(worker);
+                    actions.requireOn(data, worker);
                 });
     }
 

@@ -16,7 +16,10 @@ enum Operation {
     RESTORE(2),
     REPLACE(0),
     UPGRADE(0),
+    UPGRADE_REBOOT(0),
     CLUSTER_RESTORE(0),
+    /// The cluster is restored from a backup that is older than a move.
+    OUTDATED_CLUSTER_RESTORE(0),
     AUTOSCALE(0),
     /// A node is lost, its data is restored elsewhere, and the node returns with its stale copy.
     RETURNING_NODE(0);

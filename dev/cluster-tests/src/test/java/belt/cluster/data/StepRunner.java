@@ -40,8 +40,8 @@ final class StepRunner {
         injector = new FaultInjector(cluster);
     }
 
-    /// Makes the first backups at the same time, so that they race to create the repository.
-    void makeFirstBackups() throws Exception {
+    /// Backs up all data sets at the same time. On a new cluster, they race to create the repository.
+    void backUpAll() throws Exception {
         List<Action> backups = Stream.of(DataSet.values()).map(actions::backup).toList();
         for (Shell.Job job : start(backups)) {
             Checks.require(shell.await(job) == 0, "'" + job.command() + "' failed");
@@ -117,6 +117,10 @@ final class StepRunner {
             // a later backup would hide a bad snapshot
             actions.complete(actions.restore(data, cluster.nodeOf(data), true));
         }
+        if (first == Operation.CLUSTER_RESTORE || first == Operation.OUTDATED_CLUSTER_RESTORE) {
+            // backups must continue, and without one "latest" is ambiguous after a second restore
+            backUpAll();
+        }
         cluster.workloads.checkDatabase();
         return new Result(details, codes);
     }
@@ -146,7 +150,9 @@ final class StepRunner {
             case RESTORE -> actions.restore(data, subject.target(), step.operations().size() == 1);
             case REPLACE -> nodeActions.replace(data);
             case UPGRADE -> nodeActions.upgrade(subject.source());
-            case CLUSTER_RESTORE -> nodeActions.restoreCluster(data, step.seed() % 2 == 0);
+            case CLUSTER_RESTORE -> nodeActions.restoreCluster(data, false);
+            case OUTDATED_CLUSTER_RESTORE -> nodeActions.restoreCluster(data, true);
+            case UPGRADE_REBOOT -> nodeActions.upgradeWithReboot(data, subject.source());
             case AUTOSCALE -> nodeActions.autoscale();
             case RETURNING_NODE -> nodeActions.returningNode(data, subject.source());
         };

@@ -11,5 +11,5 @@ for service in db mapped journal data-backup files-backup; do
 done
 cd .belt/app/local/disks || exit
 ls -d ./*/docker/volumes/*/*
-tail -n 30 ./*/upper/var/log/belt/beltd.log
+tail -n 30 ./*/upper/var/log/belt/beltd.log | tr -d '\0' # power loss leaves zeros in a log
 tail -n 4 ./*/upper/var/log/belt/dockerd.log
