@@ -156,6 +156,7 @@ class ArchitectureTest extends ArchitectureContract {
                     "rootPem",
                     "hasContent",
                     "claims",
+                    "disk",
                     "reportedVolumes",
                     "surveyVolumes",
                     "findTrial",

@@ -45,7 +45,9 @@ class OtherClientsIT {
     private static final String DEPLOY =
             "docker stack deploy --prune --resolve-image never -c compose.yaml shop";
 
-    @AutoClose private HostedCluster cluster;
+    @SuppressWarnings("NullAway.Init") // started by each test
+    @AutoClose
+    private HostedCluster cluster;
 
     @Test
     void onlyDeliberateRemovalsEraseSettings() throws Exception {

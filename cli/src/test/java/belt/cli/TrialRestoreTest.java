@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 /// What the operator sees of a restore beside the running original, and of one after its loss.
 @Tag("full")
 class TrialRestoreTest {
-    @AutoClose private HostedCluster cluster;
+    @SuppressWarnings("NullAway.Init") // started by each test
+    @AutoClose
+    private HostedCluster cluster;
 
     private BeltRun withPassphrase(String line) {
         BeltRun run = cluster.operator();

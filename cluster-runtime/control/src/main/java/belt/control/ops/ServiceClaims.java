@@ -59,16 +59,8 @@ final class ServiceClaims {
         if (before == null || !before.hasClaims()) {
             return List.of();
         }
-        // Older versions of belt drop both labels of a default claim without knowing about them.
-        List<String> unknownToClient =
-                service.spec().labels().containsKey(ClaimLabel.DEFAULT)
-                        ? List.of()
-                        : ClaimLabel.byDefault(before.labels());
+
         return view.claims().stream()
-                .filter(claim ->
-                        unknownToClient.stream()
-                                .noneMatch(name ->
-                                        ClaimLabel.matches(name, before.name(), claim.volume())))
                 .filter(claim ->
                         lists(before, claim.volume())
                                 && !lists(service.spec(), claim.volume())

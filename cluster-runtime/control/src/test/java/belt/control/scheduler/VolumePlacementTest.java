@@ -221,16 +221,6 @@ class VolumePlacementTest {
     }
 
     @Test
-    void anOlderClientDoesNotReleaseADefaultClaim() {
-        ServiceId db =
-                services.create(
-                        spec("db", Map.of(ClaimLabel.NAME, "data", ClaimLabel.DEFAULT, "data")));
-        places(db);
-        update(db, spec("db", Map.of()));
-        assertThat(claim()).isPresent();
-    }
-
-    @Test
     void aRestoredClaimDoesNotStartTasksWhileAnotherDataSetHasReplacedIt() {
         claims.put(
                 List.of(
