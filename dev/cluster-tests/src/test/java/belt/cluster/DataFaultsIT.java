@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class DataFaultsIT {
     private static final String STEPS = "docker-deploy,move+power-loss,backup/backup,restore";
 
-    /// With this seed the database is updated start-first, the target of the move loses power at its end, and the database
+    /// With this seed the database is updated start-first, the target of the move loses power late in it, and the database
     /// is restored to the other engine.
     private static final String SEED = "166";
 

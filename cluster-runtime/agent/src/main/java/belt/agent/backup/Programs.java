@@ -20,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 
 /// Runs the programs of one job. None of them outlives beltd or the job's deadline.
 ///
@@ -34,6 +35,10 @@ record Programs(
 
     private static final int MAX_REASON = 600;
 
+    /// restic prints a stack trace after some errors, which would push the cause out of the reason.
+    private static final Pattern GO_STACK_FRAME =
+            Pattern.compile("(?m)^\\S+\n\t\\S+\\.(go|s):\\d+$");
+
     /// Well below the 30 minutes after which others may remove a lock. Old versions of restic would continue without it.
     private static final Duration MAX_SUSPENSION = Duration.ofMinutes(10);
 
@@ -46,7 +51,8 @@ record Programs(
         }
 
         String reason() {
-            String text = (err.isBlank() ? out : err).strip().replaceAll("\\s*\n\\s*", "; ");
+            String output = GO_STACK_FRAME.matcher(err.isBlank() ? out : err).replaceAll("");
+            String text = output.strip().replaceAll("\\s*\n\\s*", "; ");
             return (exit == TIMED_OUT ? "timed out" : "exit code " + exit)
                     + (text.isEmpty()
                             ? ""
