@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.client.JsonObject;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
+import belt.daemon.testkit.TestNode;
+import belt.model.ClaimChange;
+import belt.model.LocalVolume;
+import belt.model.NodeId;
+import belt.model.NodeVolumes;
+import belt.model.VolumeIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,5 +171,35 @@ class DefaultClaimsTest {
         assertThat(holder()).isEqualTo(first);
         deploy(0, moved, "--accept-risk data-loss");
         assertThat(nodeOf("shop_b")).isEqualTo(holder()).isNotEqualTo(first);
+    }
+
+    @Test
+    void anOutdatedClaimIsNotGivenUpWhileAnotherNodeHasTheData() {
+        TestNode lost = nodes.addWorker();
+        VolumeIdentity claimed = VolumeIdentity.create();
+        var held =
+                new NodeVolumes(
+                        List.of(new LocalVolume("data", false, claimed.nextCopy(), false)),
+                        List.of());
+        TestNode holder = nodes.machine("holder");
+        holder.machine().holding(() -> held);
+        holder.start();
+        holder.join(nodes.leader(), nodes.workerToken());
+        Await.until(
+                "the copy is reported",
+                () -> nodes.api().reportedVolumes(),
+                reports -> reports.containsValue(held));
+        nodes.api()
+                .putClaims(
+                        List.of(
+                                new ClaimChange(
+                                        "data", 0, new NodeId(lost.id()), false, claimed, false)));
+        belt(
+                0,
+                "service create -d --name db --label belt.claims=data --label belt.claims.default=data --mount source=data,target=/data db");
+        belt(0, "node rm -y --force --accept-risk data-loss " + lost.name());
+        assertThat(nodes.api().claims().getFirst().identity()).isEqualTo(claimed);
+        belt(0, "why db");
+        assertThat(run.out + run.err).contains("belt volume move --no-copy data holder");
     }
 }

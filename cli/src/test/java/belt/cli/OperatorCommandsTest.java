@@ -87,4 +87,28 @@ class OperatorCommandsTest {
         assertThat(own.resolve("cert.pem")).content().isNotEqualTo(Files.readString(copy));
         owner.belt(0, "node", "ls");
     }
+
+    @Test
+    void theDeployRoleClaimsAndReleasesASharedVolume(@TempDir Path project) throws Exception {
+        BeltRun ci = operator("ci", "deploy");
+        String file =
+                """
+                services:
+                  a: {image: a, volumes: ['data:/data']}
+                  b: {image: b, volumes: ['data:/data'], deploy: {placement: {constraints: [node.role==manager]}}}
+                volumes: {data: {%s}}
+                """;
+        Path compose = Files.writeString(project.resolve("compose.yaml"), file.formatted(""));
+        String[] deploy = {
+            "stack", "deploy", "-d", "--resolve-image", "never", "-c", compose.toString(), "shop"
+        };
+        ci.belt(0, deploy);
+        ci.belt(0, "service", "rm", "-y", "shop_a", "shop_b");
+        ci.belt(0, "volume", "ls");
+        assertThat(ci.out).contains("shop_data");
+        Files.writeString(compose, file.formatted("x-belt: {claim: false}"));
+        ci.belt(0, deploy);
+        ci.belt(0, "volume", "ls");
+        assertThat(ci.out).doesNotContain("shop_data");
+    }
 }

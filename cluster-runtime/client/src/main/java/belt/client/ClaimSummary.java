@@ -1,7 +1,11 @@
 package belt.client;
 
 import belt.core.ClaimLabel;
+import belt.model.LocalVolume;
+import belt.model.NodeVolumes;
 import belt.model.VolumeIdentity;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,5 +44,29 @@ public record ClaimSummary(
                                         .filter(mount -> mount.text("Type").equals("volume"))
                                         .map(mount -> mount.text("Source")))
                         .anyMatch(name -> ClaimLabel.matches(name, service.name(), volume));
+    }
+
+    /// The other nodes that have the claimed copy or a later one, as after a cluster restore, or after a machine has joined with a new id.
+    ///
+    /// @param reports by node id
+    public List<String> successors(Map<String, NodeVolumes> reports) {
+        return reports.entrySet().stream()
+                .filter(each ->
+                        !each.getKey().equals(nodeId)
+                                && each.getValue()
+                                        .find(volume)
+                                        .filter(this::isContinuedBy)
+                                        .isPresent())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
+    private boolean isContinuedBy(LocalVolume copy) {
+        return !copy.superseded()
+                && identity != null
+                && copy.identity() != null
+                && (copy.identity().equals(identity)
+                        || copy.identity().generation() > identity.generation());
     }
 }

@@ -280,7 +280,10 @@ public final class Forecast {
                 claims.findConflict(
                         group, node, candidates.isEmpty() ? "NODE" : candidates.getFirst().name());
         boolean required = removed.contains(node.key()) || conflict.isPresent();
-        if (evicted && (required || reassignsClaims) && group.isClaimedByDefault()) {
+        if (evicted
+                && (required || reassignsClaims)
+                && group.isClaimedByDefault()
+                && !hasSuccessor(group)) {
             Map<TaskSummary, ServiceSummary> users = tasksOf(group, node);
             for (PlannedNode target : candidates) {
                 if ((required || !users.isEmpty()) && tryMove(users, target)) {
@@ -290,6 +293,15 @@ public final class Forecast {
             }
         }
         conflict.ifPresent(conflicts::add);
+    }
+
+    /// If the current data is on another node, starting over would hide it. The task waits, and `belt why` names that node.
+    private boolean hasSuccessor(VolumeGroup group) {
+        Map<String, NodeVolumes> reports = client.reportedVolumes();
+        return group.volumes().stream()
+                .flatMap(volume -> claims.find(volume).stream())
+                .flatMap(claim -> claim.successors(reports).stream())
+                .anyMatch(id -> client.nodes().stream().anyMatch(node -> node.id().equals(id)));
     }
 
     /// The tasks that use a group's volumes, or wait for them.

@@ -2,6 +2,7 @@ package belt.operations.volume;
 
 import belt.client.BackupSummary;
 import belt.client.ClusterClient;
+import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.model.VolumeIdentity;
@@ -66,6 +67,10 @@ public record BackupHealth(
                             volume.claim().identity(),
                             stored.stream()
                                     .filter(each -> each.volume().equals(volume.name()))
+                                    .filter(_ ->
+                                            volume.node()
+                                                    .map(NodeSummary::knowsVolumes)
+                                                    .orElse(true))
                                     .findFirst(),
                             manager.tasks(Map.of("service", List.of(job.service().id()))),
                             now));

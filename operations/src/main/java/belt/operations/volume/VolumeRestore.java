@@ -147,7 +147,7 @@ public final class VolumeRestore {
     }
 
     private List<String> runWithoutIdentities(String snapshot) throws InterruptedException {
-        if (volume.claim().identity() != null) {
+        if (volume.claim().identity() != null && !volume.claim().adopting()) {
             throw BackupRepository.tooOld(target);
         }
         for (ClaimedVolume other : group) {

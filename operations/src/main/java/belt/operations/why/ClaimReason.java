@@ -5,9 +5,11 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
+import belt.model.NodeVolumes;
 import belt.operations.api.NodeIndex;
 import belt.operations.relocation.ServiceVolumes;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Why the node of a claimed volume takes no task, and the command that helps.
@@ -27,12 +29,16 @@ record ClaimReason(String reason, String next) {
                         .distinct()
                         .toList();
         List<ClaimSummary> stored = waiting.isEmpty() ? List.of() : client.claims();
+        Map<String, NodeVolumes> reports = stored.isEmpty() ? Map.of() : client.reportedVolumes();
         for (List<String> names : waiting) {
             List<ClaimSummary> claims =
                     stored.stream().filter(claim -> names.contains(claim.volume())).toList();
             Optional<ClaimReason> found =
                     claims.stream()
-                            .flatMap(claim -> ofNode(claim, nodes.find(claim.nodeId())).stream())
+                            .flatMap(claim ->
+                                    ofSuccessor(claim, reports, nodes)
+                                            .or(() -> ofNode(claim, nodes.find(claim.nodeId())))
+                                            .stream())
                             .findFirst()
                             .or(() -> ofSplit(claims));
             if (found.isPresent()) {
@@ -40,6 +46,23 @@ record ClaimReason(String reason, String next) {
             }
         }
         return Optional.empty();
+    }
+
+    private static Optional<ClaimReason> ofSuccessor(
+            ClaimSummary claim, Map<String, NodeVolumes> reports, NodeIndex nodes) {
+        return claim.successors(reports).stream()
+                .flatMap(id -> nodes.find(id).stream())
+                .findFirst()
+                .map(node ->
+                        new ClaimReason(
+                                "the claim on volume "
+                                        + claim.volume()
+                                        + " is out of date: its data is on "
+                                        + node.hostname(),
+                                "belt volume move --no-copy "
+                                        + claim.volume()
+                                        + " "
+                                        + node.hostname()));
     }
 
     private static Optional<ClaimReason> ofNode(ClaimSummary claim, Optional<NodeSummary> node) {

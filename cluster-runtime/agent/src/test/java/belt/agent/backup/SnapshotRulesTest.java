@@ -168,4 +168,12 @@ class SnapshotRulesTest {
                 .extracting(VolumeSnapshot::id)
                 .containsExactly("s100", "s196", "s198");
     }
+
+    @Test
+    void anEarlierVolumeIsNotLatestIfAnOlderNodeHasBackedUpSince() {
+        VolumeSnapshot earlier = add(PRODUCTION, "a");
+        assertThat(latest(PRODUCTION, "b")).contains(earlier);
+        add(BackupScope.UNKNOWN, "");
+        assertThat(latest(PRODUCTION, "b")).isEmpty();
+    }
 }

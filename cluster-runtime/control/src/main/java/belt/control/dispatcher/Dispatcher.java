@@ -246,7 +246,7 @@ public final class Dispatcher implements AutoCloseable {
                 case Change.OfService _ -> ingress.serviceChanged();
                 case Change.OfEverything _ -> resyncAll();
                 case Change.OfCluster(var before, var after) -> revokedChanged(before, after);
-                case Change.OfClaim claim -> claimChanged(claim);
+                case Change.OfClaim claim -> requestReports(volumes.affectedBy(claim));
                 case Change.OfFile _,
                         Change.OfNetwork _,
                         Change.OfAttached _,
@@ -256,6 +256,7 @@ public final class Dispatcher implements AutoCloseable {
         if (changes.stream()
                 .anyMatch(each -> each instanceof Change.OfNode node && node.after() == null)) {
             volumes.prune(clock.instant());
+            requestReports(volumes.possibleSuccessors());
         }
         if (managersChanged) {
             var list = new Message.Managers(managers.managers());
@@ -264,8 +265,8 @@ public final class Dispatcher implements AutoCloseable {
         }
     }
 
-    private void claimChanged(Change.OfClaim change) {
-        for (NodeId node : volumes.affectedBy(change)) {
+    private void requestReports(Set<NodeId> nodes) {
+        for (NodeId node : nodes) {
             Session session = sessions.get(node);
             if (session != null) {
                 session.link.send(new Message.ClaimsChanged());

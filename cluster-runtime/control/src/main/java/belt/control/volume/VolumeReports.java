@@ -75,12 +75,33 @@ public final class VolumeReports {
         for (LocalVolume volume : held.volumes()) {
             // A claim that is being moved belongs to the mover, which relies on its version.
             view.claim(volume.name())
-                    .filter(claim -> claim.node().equals(node) && !claim.moving())
-                    .flatMap(claim -> advance(view, claim, volume, held))
+                    .filter(claim -> !claim.moving())
+                    .flatMap(claim ->
+                            claim.node().equals(node)
+                                    ? advance(view, claim, volume, held)
+                                    : rejoined(view, claim, node, volume))
                     .ifPresent(claim ->
                             actions.add(new Action.PutClaim(claim, claim.meta().version())));
         }
         return actions;
+    }
+
+    /// Follows a machine that is back under a new id with exactly the claimed copy, once its former record has been removed.
+    private static Optional<VolumeClaim> rejoined(
+            View view, VolumeClaim claim, NodeId reporter, LocalVolume volume) {
+        VolumeIdentity identity = claim.identity();
+        if (identity == null
+                || !identity.equals(volume.identity())
+                || volume.superseded()
+                || view.node(claim.node()).isPresent()) {
+            return Optional.empty();
+        }
+        return view.node(reporter)
+                .filter(node -> node.description().hostname().equals(claim.hostname()))
+                .map(node ->
+                        VolumeClaim.of(claim.volume(), node)
+                                .withMeta(claim.meta())
+                                .withIdentity(identity));
     }
 
     /// A claim is given an identity first, and is confirmed once the node has written that identity to its disk.
@@ -143,6 +164,15 @@ public final class VolumeReports {
                     });
         }
         return nodes;
+    }
+
+    /// The nodes that have a copy of a volume whose claim names a removed node.
+    public Set<NodeId> possibleSuccessors() {
+        return store.read(view ->
+                view.claims().stream()
+                        .filter(claim -> view.node(claim.node()).isEmpty())
+                        .flatMap(claim -> view.copies(claim.volume()).keySet().stream())
+                        .collect(Collectors.toSet()));
     }
 
     /// Removes the reports of nodes that have left the cluster, unless they are recent and list data.

@@ -254,4 +254,18 @@ class VolumePlacementTest {
         update(db, Specs.release(spec("db", Map.of()), "v2", UpdateOrder.STOP_FIRST));
         assertThat(places(db)).hasSize(1).doesNotContain(first);
     }
+
+    @Test
+    void aClaimFollowsAMachineThatReturnsWithAnotherId() {
+        var copy = new LocalVolume("data", false, VolumeIdentity.create(), false);
+        claims.put(
+                List.of(new ClaimChange("data", 0, nodes.get(0), false, copy.identity(), false)));
+        ServiceId db = services.create(spec("db", CLAIM));
+        cluster.propose(new Action.RemoveNode(nodes.get(0)));
+        NodeId returned = cluster.join(Specs.withVolumes(Specs.node("node1"))).id();
+        report(returned, new LocalVolume("data", false, null, false));
+        assertThat(places(db)).isEmpty();
+        report(returned, copy);
+        assertThat(places(db)).containsExactly(returned);
+    }
 }

@@ -58,7 +58,14 @@ public record SnapshotListing(BackupScope scope, List<VolumeSnapshot> snapshots)
         boolean emptied =
                 capturedWith(newest).stream().allMatch(VolumeSnapshot::isEmpty)
                         && !complete.stream().allMatch(VolumeSnapshot::isEmpty);
-        return emptied || (isForeign(newest) && !dataSet.isEmpty())
+        // After a move to a node of an older version, the volume's snapshots have no data set.
+        boolean overtaken =
+                !newest.dataSet().equals(dataSet)
+                        && complete.stream()
+                                .anyMatch(each ->
+                                        each.dataSet().isEmpty()
+                                                && each.time().isAfter(newest.time()));
+        return emptied || overtaken || (isForeign(newest) && !dataSet.isEmpty())
                 ? Optional.empty()
                 : Optional.of(newest);
     }

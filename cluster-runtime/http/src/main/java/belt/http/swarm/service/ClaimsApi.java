@@ -40,9 +40,13 @@ public final class ClaimsApi {
                         "/belt/v1/node-volumes",
                         gate.onLeader(ClaimsApi::reports))
                 .on("GET", "/belt/v1/node-volumes/live", gate.onLeader(ClaimsApi::survey))
-                .on("POST", PATH, gate.onLeader(ClaimsApi::putAll))
-                .on("PUT", PATH + "/{volume}", gate.onLeader(ClaimsApi::put))
-                .on("DELETE", PATH + "/{volume}", gate.onLeader(ClaimsApi::remove));
+                .on(Permission.DEPLOY, "POST", PATH, gate.onLeader(ClaimsApi::putAll))
+                .on(Permission.DEPLOY, "PUT", PATH + "/{volume}", gate.onLeader(ClaimsApi::put))
+                .on(
+                        Permission.DEPLOY,
+                        "DELETE",
+                        PATH + "/{volume}",
+                        gate.onLeader(ClaimsApi::remove));
     }
 
     private static void list(

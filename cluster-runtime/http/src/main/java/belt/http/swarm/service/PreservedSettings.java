@@ -25,7 +25,10 @@ record PreservedSettings(ServiceSpec spec, List<String> warnings) {
         Fields task = body.object("TaskTemplate");
         // An inspected spec has a runtime, and one converted from a compose file has none.
         boolean edited = !task.text("Runtime").isEmpty();
-        if (ClientKind.of(exchange) == ClientKind.OLDER_BELT && !edited) {
+        boolean dropsDefaults =
+                stored.labels().containsKey(ClaimLabel.DEFAULT)
+                        && !sent.labels().containsKey(ClaimLabel.DEFAULT);
+        if (ClientKind.of(exchange) == ClientKind.OLDER_BELT && (!edited || dropsDefaults)) {
             return new PreservedSettings(
                     sent.withLabels(
                             BeltLabels.merge(unknownToOlderBelt(stored.labels()), sent.labels())),
