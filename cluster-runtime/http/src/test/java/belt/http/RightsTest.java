@@ -174,9 +174,9 @@ class RightsTest {
     void whoeverChangesTheClusterItselfIsAnAdministrator() {
         assertThat(api.routes())
                 .filteredOn(route -> !route.method().matches("GET|HEAD"))
-                // networks and images belong to deployments
+                // networks, images and claims belong to deployments
                 .filteredOn(
-                        route -> route.pattern().matches("/(swarm|nodes|belt/v1/(?!net|images)).*"))
+                        route -> route.pattern().matches("/(swarm|nodes|belt/v1/(?!net|images|claims)).*"))
                 .hasSizeGreaterThan(10)
                 .allMatch(route -> route.needed() == Permission.ADMIN);
         assertThat(api.routes())
