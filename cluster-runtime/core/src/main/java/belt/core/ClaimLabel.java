@@ -18,6 +18,9 @@ public final class ClaimLabel {
     /// Lists the volumes of {@link #NAME} that belt claimed by default.
     public static final String DEFAULT = "belt.claims.default";
 
+    /// Marks the services of stacks that were first deployed with default claims.
+    public static final String STACK_MARK = "belt.yaml.claims";
+
     private static final Pattern SLOT = Pattern.compile("\\{\\{-?\\s*\\.Task\\.Slot\\s*-?}}");
     private static final Pattern SERVICE = Pattern.compile("\\{\\{-?\\s*\\.Service\\.Name\\s*-?}}");
     private static final Pattern VOLUME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,254}");

@@ -175,8 +175,8 @@ class RightsTest {
         assertThat(api.routes())
                 .filteredOn(route -> !route.method().matches("GET|HEAD"))
                 // networks, images and claims belong to deployments
-                .filteredOn(
-                        route -> route.pattern().matches("/(swarm|nodes|belt/v1/(?!net|images|claims)).*"))
+                .filteredOn(route ->
+                        route.pattern().matches("/(swarm|nodes|belt/v1/(?!net|images|claims)).*"))
                 .hasSizeGreaterThan(10)
                 .allMatch(route -> route.needed() == Permission.ADMIN);
         assertThat(api.routes())

@@ -122,4 +122,43 @@ record ClaimChecks(VolumeState state) {
             }
         }
     }
+
+    /// The leader refuses this too, but only when the deployment reaches the service.
+    ///
+    /// @param all the services after the deployment
+    void requireSingleWriter(ServiceVolumes service, String volume, Stream<ServiceVolumes> all) {
+        if (service.spec().has("Labels", ClaimRequest.MARK)
+                && service.maxTasks() > 1
+                && !ServiceVolumes.isPerSlot(volume)
+                && state.findService(service.service())
+                        .filter(live -> live.maxTasks() == 1)
+                        .isPresent()
+                && all.filter(other -> !other.service().equals(service.service()) && !other.isJob())
+                        .flatMap(other -> other.mounts().stream())
+                        .noneMatch(mount -> mount.writable() && mount.volume().equals(volume))) {
+            throw new BeltException.Refused(
+                            StackProblem.CLAIM,
+                            "several replicas of %s would write volume %s at the same time, which corrupts a database"
+                                    .formatted(service.service(), volume))
+                    .withDetail(
+                            "nothing was changed. If they may share the files, set x-belt: {overlap: true} on the volume; if it is a cache, set x-belt: {claim: false}");
+        }
+    }
+
+    /// Warns when a directory gets another volume, as after a volume was renamed in the file.
+    Stream<String> replacedVolumes(ServiceVolumes service) {
+        return state.findService(service.service()).stream()
+                .flatMap(live -> live.mounts().stream())
+                .filter(old -> state.isClaimed(old.volume()) && !service.mounts(old.volume()))
+                .flatMap(old ->
+                        service.mounts().stream()
+                                .filter(mount -> mount.target().equals(old.target()))
+                                .map(mount ->
+                                        "%s will no longer see its data in %s: volume %s replaces %s, which is kept"
+                                                .formatted(
+                                                        service.service(),
+                                                        old.target(),
+                                                        mount.volume(),
+                                                        old.volume())));
+    }
 }

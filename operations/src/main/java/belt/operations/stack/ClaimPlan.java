@@ -112,6 +112,12 @@ public record ClaimPlan(
                             .toList();
             exclusive.forEach(
                     mount -> checks.requireNoPredecessor(service, mount, request.others(state)));
+            exclusive.forEach(mount ->
+                    checks.requireSingleWriter(
+                            service,
+                            mount.volume(),
+                            Stream.concat(services.stream(), request.others(state).stream())));
+            checks.replacedVolumes(service).forEach(notices::add);
             if (!exclusive.isEmpty() && startsFirst(service)) {
                 String volume = exclusive.getFirst().volume();
                 if (state.enforcesClaims()) {

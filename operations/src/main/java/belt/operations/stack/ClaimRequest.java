@@ -1,5 +1,6 @@
 package belt.operations.stack;
 
+import belt.core.ClaimLabel;
 import belt.operations.relocation.ServiceVolumes;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +21,7 @@ public record ClaimRequest(
         Set<String> external,
         String advice) {
     /// The label of services that were first deployed with default claims. It enables them for volumes that are added later.
-    public static final String MARK = Reconciler.MARKS + "claims";
+    public static final String MARK = ClaimLabel.STACK_MARK;
 
     /// The value of {@link #MARK}.
     public static final String BY_DEFAULT = "default";

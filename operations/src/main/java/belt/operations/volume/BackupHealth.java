@@ -199,7 +199,9 @@ public record BackupHealth(
     /// For a table.
     public String text() {
         return time.map(Instant::toString).orElse("never")
-                + (state == State.OK || state == State.NONE ? "" : " (" + state.word() + ")");
+                + (state == State.OK || state == State.NONE
+                        ? ""
+                        : (state == State.FAILED ? " (last run " : " (") + state.word() + ")");
     }
 
     /// For structured output.

@@ -99,8 +99,27 @@ class ClaimPlanTest {
                         "",
                         running(plan("a: {image: x}", "", NEW).specs()));
         assertThat(claimed(second)).containsExactly("shop_data");
-        assertThat(claimed(plan("b: {DATA, deploy: {replicas: 3}}", "", running(second.specs()))))
+        assertThat(
+                        claimed(
+                                plan(
+                                        "b: {DATA, deploy: {replicas: 3}}",
+                                        "x-belt: {overlap: true}",
+                                        running(second.specs()))))
                 .containsExactly("shop_data");
+        assertThatThrownBy(
+                        () -> plan("b: {DATA, deploy: {replicas: 3}}", "", running(second.specs())))
+                .hasMessageContaining("several replicas of shop_b");
+    }
+
+    @Test
+    void aRenamedVolumeIsAnnounced() {
+        assertThat(
+                        plan(
+                                        "a: {DATA}",
+                                        "name: other",
+                                        running(plan("a: {DATA}", "", NEW).specs()))
+                                .notices())
+                .anyMatch(text -> text.contains("volume other replaces shop_data"));
     }
 
     @Test

@@ -11,9 +11,11 @@ import belt.client.ClusterClient;
 import belt.client.ServiceDocument;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
+import belt.core.ClaimLabel;
 import belt.core.scale.Autoscale;
 import belt.operations.api.Apis;
 import belt.operations.plan.PlannedChange;
+import belt.operations.stack.ClaimPlan;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +52,12 @@ final class ServiceScale implements Command {
         var services = new LinkedHashMap<String, ServiceSummary>();
         for (String name : specs.keySet()) { // check all before changing the first
             ServiceSummary service = requireReplicated(client, name);
-            requireWithinBounds(
-                    new ServiceDocument(service.spec()).withReplicas(specs.getOrDefault(name, 0L)));
+            ServiceDocument scaled =
+                    new ServiceDocument(service.spec()).withReplicas(specs.getOrDefault(name, 0L));
+            requireWithinBounds(scaled);
+            if (scaled.replicas() > 1 && service.labels().containsKey(ClaimLabel.STACK_MARK)) {
+                ClaimPlan.ofService(client, scaled.json()).notices().forEach(call.out()::warn);
+            }
             services.put(name, service);
         }
         return Execution.of(

@@ -100,7 +100,10 @@ record BackupRun(Restic restic, BackupPlan plan, Workloads workloads) {
             restic.log()
                     .accept(
                             error.isEmpty()
-                                    ? "removed " + Words.count(expired.size(), "expired snapshot")
+                                    ? "removed "
+                                            + Words.count(
+                                                    expired.size(),
+                                                    "expired or intermediate snapshot")
                                     : "expired snapshots remain until the next backup: " + error);
         }
         if (failure != null || !error.isEmpty()) {

@@ -77,7 +77,7 @@ public final class ClaimReconciler {
                                         ? "is an outdated copy"
                                         : "is not the copy that was claimed";
                 throw refused(
-                        "volume %s on %s %s; restore it, or accept the node's content with: belt volume move --no-copy %1$s %2$s"
+                        "volume %s on %s %s; restore a backup with belt volume restore %1$s, or start on whatever the node has with: belt volume move --no-copy %1$s %2$s"
                                 .formatted(volume, claim.hostname(), found));
             }
         }

@@ -4,6 +4,7 @@ import belt.control.problem.ControlProblem;
 import belt.control.volume.VolumeLocations;
 import belt.core.BeltException;
 import belt.core.ClaimLabel;
+import belt.core.scale.Autoscale;
 import belt.model.Node;
 import belt.model.Service;
 import belt.model.ServiceSpec;
@@ -73,6 +74,46 @@ final class ServiceClaims {
                 .<Action>map(
                         claim -> new Action.RemoveClaim(claim.volume(), claim.meta().version()))
                 .toList();
+    }
+
+    /// A claim keeps all replicas on one node, so scaling a database would run two servers on the same files. Services from before default
+    /// claims may scale as they always could, and so may those that already share the volume with another writer.
+    ///
+    /// @throws BeltException.Conflict if the only writer of a claimed volume is to get more replicas
+    static void requireSingleWriter(View view, Service before, ServiceSpec spec) {
+        ServiceSpec lastRun =
+                before.spec().replicas() == 0 && before.previousSpec() != null
+                        ? before.previousSpec()
+                        : before.spec();
+        if (!spec.labels().containsKey(ClaimLabel.STACK_MARK)
+                || maxReplicas(spec) <= 1
+                || maxReplicas(lastRun) > 1) {
+            return;
+        }
+        for (TaskVolume volume : TaskVolume.of(spec, 1)) {
+            if (volume.requestsClaim()
+                    && volume.isExclusive()
+                    && TaskVolume.of(spec, 2).contains(volume)
+                    && view.services().stream()
+                            .noneMatch(other ->
+                                    !other.id().equals(before.id())
+                                            && writes(other.spec(), volume.name()))) {
+                throw new BeltException.Conflict(
+                        ControlProblem.SEVERAL_WRITERS,
+                        "several replicas of %s would write volume %s at the same time, which corrupts a database; if they may share it, add the label %s=%2$s"
+                                .formatted(spec.name(), volume.name(), ClaimLabel.OVERLAP));
+            }
+        }
+    }
+
+    private static long maxReplicas(ServiceSpec spec) {
+        return spec.autoscale().map(Autoscale::max).orElse(spec.replicas());
+    }
+
+    private static boolean writes(ServiceSpec spec, String volume) {
+        return !spec.mode().isJob()
+                && TaskVolume.of(spec, 1).stream()
+                        .anyMatch(each -> each.writable() && each.name().equals(volume));
     }
 
     private static boolean lists(ServiceSpec spec, String volume) {

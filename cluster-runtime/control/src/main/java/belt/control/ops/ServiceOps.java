@@ -102,6 +102,7 @@ public final class ServiceOps {
                     if (before.spec().mode().getClass() != spec.mode().getClass()) {
                         throw SwarmTexts.unsupported("service mode change is not allowed");
                     }
+                    ServiceClaims.requireSingleWriter(view, before, spec);
                     checkReferences(view, id, spec);
                     return fitting(
                             view,

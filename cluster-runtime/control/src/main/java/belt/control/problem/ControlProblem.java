@@ -35,6 +35,9 @@ public enum ControlProblem implements ProblemCode {
     SEVERAL_COPIES(
             "control.several-copies",
             "Choose the copy to use: belt volume move --no-copy VOLUME NODE"),
+    SEVERAL_WRITERS(
+            "control.several-writers",
+            "Keep one replica, or set overlap: true or claim: false on the volume"),
     LEASE_LOST("control.lease-lost", "Run the command again once the other one has ended"),
     BAD_ROUTE("control.bad-route", "Change the route that the message names"),
     ROUTE_TAKEN(
