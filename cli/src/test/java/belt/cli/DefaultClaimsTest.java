@@ -177,18 +177,7 @@ class DefaultClaimsTest {
     void anOutdatedClaimIsNotGivenUpWhileAnotherNodeHasTheData() {
         TestNode lost = nodes.addWorker();
         VolumeIdentity claimed = VolumeIdentity.create();
-        var held =
-                new NodeVolumes(
-                        List.of(new LocalVolume("data", false, claimed.nextCopy(), false)),
-                        List.of());
-        TestNode holder = nodes.machine("holder");
-        holder.machine().holding(() -> held);
-        holder.start();
-        holder.join(nodes.leader(), nodes.workerToken());
-        Await.until(
-                "the copy is reported",
-                () -> nodes.api().reportedVolumes(),
-                reports -> reports.containsValue(held));
+        joinHolder(new LocalVolume("data", false, claimed.nextCopy(), false));
         nodes.api()
                 .putClaims(
                         List.of(
@@ -212,5 +201,34 @@ class DefaultClaimsTest {
         assertThat(run.err).contains("several replicas of shop_db");
         deploy(0, DB.formatted("x-belt: {overlap: true}"), "");
         belt(0, "service scale -d shop_db=2");
+    }
+
+    @Test
+    void aReplacedCopyOnAReturnedNodeIsListed() {
+        joinHolder(new LocalVolume("data", false, VolumeIdentity.create(), true));
+        nodes.api()
+                .putClaims(
+                        List.of(
+                                new ClaimChange(
+                                        "data",
+                                        0,
+                                        new NodeId(nodes.leader().id()),
+                                        false,
+                                        null,
+                                        true)));
+        belt(0, "volume ls");
+        assertThat(run.err).contains("holder keeps a replaced copy of data");
+    }
+
+    private void joinHolder(LocalVolume copy) {
+        var held = new NodeVolumes(List.of(copy), List.of());
+        TestNode holder = nodes.machine("holder");
+        holder.machine().holding(() -> held);
+        holder.start();
+        holder.join(nodes.leader(), nodes.workerToken());
+        Await.until(
+                "the copy is reported",
+                () -> nodes.api().reportedVolumes(),
+                reports -> reports.containsValue(held));
     }
 }

@@ -142,7 +142,7 @@ class VolumesIT extends SharedCluster {
     private void aMoveIsUndoneAndRedoneFromRetainedCopies() throws InterruptedException {
         String bringBack =
                 "belt volume move -y --accept-risk data-loss --retained $(belt volume ls --retained -q) shop_data ";
-        sh.ok("belt --host node2 docker volume prune -f; " + bringBack + "node2");
+        sh.ok("belt --host node2 docker volume prune -f --filter all=true; " + bringBack + "node2");
         assertRows(1000, "node2");
         sh.ok(bringBack + "node3");
         assertRows(1001, "node3");

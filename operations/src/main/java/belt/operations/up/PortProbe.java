@@ -50,7 +50,10 @@ public record PortProbe(String host, int port) {
             byte[] begin = socket.getInputStream().readNBytes(5);
             boolean http = new String(begin, StandardCharsets.US_ASCII).equals("HTTP/");
             return begin.length == 0
-                    ? new Answer(false, false, "the connection was closed without an answer")
+                    ? new Answer(
+                            false,
+                            false,
+                            "the connection was closed without an answer, which is normal for a server that does not speak HTTP")
                     : new Answer(true, http, "");
         } catch (java.net.SocketTimeoutException _) {
             return new Answer(true, false, "");

@@ -47,9 +47,9 @@ public record BackupJob(ServiceSummary service, BackupSettings settings) {
         }
         String name = ClaimedVolume.require(ClaimedVolume.list(manager), volume).name();
         throw new BeltException.NotFound(
-                        VolumeProblem.NO_BACKUP, "volume " + name + " has no backup")
+                        VolumeProblem.NO_BACKUP, "volume " + name + " has no backup job")
                 .withDetail(
-                        "write x-belt: {backup: {repository: …, password: SECRET}} at the volume in the compose file, and deploy it");
+                        "write x-belt: {backup: {repository: …, password: SECRET}} at the volume in the compose file, and deploy it; belt stack deploy --backups-only reaches existing snapshots without starting the application");
     }
 
     public String volume() {

@@ -265,7 +265,26 @@ public final class VolumeHandover {
     /// Has the previous node retain its copy. If it cannot, the copy stays in place, where no task starts on it.
     private void retire(ClaimedVolume volume) throws InterruptedException {
         ClaimSummary before = volume.claim();
-        if (before.nodeId().equals(target.id()) || !volume.reachable()) {
+        if (before.nodeId().equals(target.id())) {
+            if (before.version() != 0) {
+                context.out()
+                        .say(
+                                "any replaced data of "
+                                        + volume.name()
+                                        + " is kept for "
+                                        + RetainedCopy.RETENTION
+                                        + ": belt volume ls --retained");
+            }
+            return;
+        }
+        if (!volume.reachable()) {
+            context.out()
+                    .say(
+                            "if "
+                                    + before.hostname()
+                                    + " returns, it keeps its copy of "
+                                    + volume.name()
+                                    + ", which no task uses: belt volume ls");
             return;
         }
         try {

@@ -85,7 +85,11 @@ record ClaimReason(String reason, String next) {
         if (node.get().state().equals("down")) {
             return Optional.of(
                     new ClaimReason(
-                            waits + ", which is down" + withoutData,
+                            waits
+                                    + ", which is down; to continue from a backup: belt volume restore "
+                                    + claim.volume()
+                                    + " NODE"
+                                    + withoutData,
                             "belt why " + claim.hostname()));
         }
         return node.filter(each -> !each.availability().equals("active"))

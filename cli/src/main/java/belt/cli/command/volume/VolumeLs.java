@@ -8,6 +8,8 @@ import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
 import belt.operations.cluster.ClusterContext;
 import belt.operations.volume.BackupHealth;
@@ -36,25 +38,47 @@ final class VolumeLs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
+        ClusterClient manager = call.apis().manager().client();
         if (call.has(retained)) {
             call.out()
                     .list(
                             RetainedTable.view(),
                             RetainedCopy.list(
                                     ClusterContext.of(call.invocation(), call.cluster())));
+            showOutdated(call, manager, manager.reportedVolumes());
             return Exit.DONE;
         }
-        ClusterClient manager = call.apis().manager().client();
         List<ClaimedVolume> volumes = ClaimedVolume.list(manager);
         Map<String, BackupHealth> backups =
                 BackupHealth.of(manager, volumes, call.io().clock().instant());
         Map<String, NodeVolumes> reports = volumes.isEmpty() ? Map.of() : manager.reportedVolumes();
         call.out().list(view(backups, reports), volumes);
+        showOutdated(call, manager, reports);
         backups.values().stream()
                 .filter(each -> !each.problem().isEmpty())
                 .forEach(
                         each -> call.out().warn(each.problem() + " (belt why " + each.job() + ")"));
         return Exit.DONE;
+    }
+
+    /// A copy that was replaced while its node was down may have later writes, so it stays in place and does not expire.
+    private static void showOutdated(
+            Call call, ClusterClient manager, Map<String, NodeVolumes> reports) {
+        if (reports.values().stream()
+                .flatMap(report -> report.volumes().stream())
+                .noneMatch(LocalVolume::superseded)) {
+            return;
+        }
+        for (NodeSummary node : manager.nodes()) {
+            for (LocalVolume copy : reports.getOrDefault(node.id(), NodeVolumes.NONE).volumes()) {
+                if (copy.superseded() && !copy.empty()) {
+                    call.out()
+                            .warn(
+                                    "%s keeps a replaced copy of %s until you remove it with docker volume rm; to use it again: belt volume move --no-copy %2$s %1$s"
+                                            .formatted(node.hostname(), copy.name()));
+                }
+            }
+        }
     }
 
     private static View<ClaimedVolume> view(
