@@ -13,5 +13,6 @@
 
   <dependencies>
     <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

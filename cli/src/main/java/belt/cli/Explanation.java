@@ -3,7 +3,7 @@ package belt.cli;
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
 import belt.cli.command.Opt;
-import belt.operations.state.SecretWords;
+import belt.operations.workspace.state.SecretWords;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package belt.cli;
 
 import belt.cli.term.Io;
 import belt.cli.term.Terminals;
-import belt.operations.state.Workspace;
+import belt.operations.workspace.state.Workspace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

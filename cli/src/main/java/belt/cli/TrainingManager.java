@@ -1,7 +1,7 @@
 package belt.cli;
 
-import belt.operations.cluster.ClusterKeys;
-import belt.operations.state.ClusterState;
+import belt.operations.workspace.cluster.ClusterKeys;
+import belt.operations.workspace.state.ClusterState;
 import belt.pki.Credentials;
 import belt.pki.OperatorCa;
 import belt.pki.Pem;

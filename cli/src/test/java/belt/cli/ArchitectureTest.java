@@ -11,7 +11,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import belt.cli.fixture.CrossesBoundaries;
 import belt.client.ClusterClient;
 import belt.core.testkit.ArchitectureContract;
-import belt.operations.api.ApiChanges;
+import belt.operations.access.api.ApiChanges;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -3,10 +3,10 @@ package belt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.operations.transfer.CopyPath;
-import belt.operations.transfer.End;
-import belt.operations.transfer.LocalEnd;
-import belt.operations.transfer.RemoteEnd;
+import belt.operations.access.transfer.CopyPath;
+import belt.operations.access.transfer.End;
+import belt.operations.access.transfer.LocalEnd;
+import belt.operations.access.transfer.RemoteEnd;
 import belt.provision.ssh.TestSshd;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.operations.cluster.ClusterKeys;
-import belt.operations.state.Workspace;
+import belt.operations.workspace.cluster.ClusterKeys;
+import belt.operations.workspace.state.Workspace;
 import belt.provider.aws.testkit.FakeEc2;
 import belt.provider.digitalocean.testkit.FakeDigitalOcean;
 import java.io.IOException;

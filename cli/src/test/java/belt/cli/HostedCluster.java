@@ -12,7 +12,7 @@ import belt.client.TaskSummary;
 import belt.core.Sha256;
 import belt.core.ShellWords;
 import belt.daemon.testkit.Await;
-import belt.operations.operation.ClusterOperation;
+import belt.operations.membership.operation.ClusterOperation;
 import belt.pki.OperatorCa;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,8 +2,8 @@ package belt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.operations.state.ClusterState;
-import belt.operations.state.Workspace;
+import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
-import belt.operations.api.NodeIndex;
+import belt.operations.access.api.NodeIndex;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.client.ServiceSummary;
-import belt.core.group.GroupLabels;
 import belt.daemon.testkit.TestNode;
+import belt.model.group.GroupLabels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

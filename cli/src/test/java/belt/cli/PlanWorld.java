@@ -1,8 +1,8 @@
 package belt.cli;
 
 import belt.cli.fake.CannedApi;
-import belt.operations.cluster.ClusterKeys;
-import belt.operations.state.Workspace;
+import belt.operations.workspace.cluster.ClusterKeys;
+import belt.operations.workspace.state.Workspace;
 import belt.provider.digitalocean.testkit.FakeDigitalOcean;
 import java.io.IOException;
 import java.nio.file.Files;

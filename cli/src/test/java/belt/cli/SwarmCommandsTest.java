@@ -7,7 +7,7 @@ import belt.client.SharedFile;
 import belt.client.TaskSummary;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
-import belt.operations.monitor.PushAddress;
+import belt.operations.applications.monitor.PushAddress;
 import com.sun.net.httpserver.HttpServer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,9 +1,9 @@
 package belt.cli.command;
 
 import belt.core.Deadline;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.mirror.ClusterLock;
-import belt.operations.plan.PlannedChange;
+import belt.operations.access.mirror.ClusterLock;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -97,7 +97,7 @@ public final class Execution {
         return this;
     }
 
-    /// Asks for risks or refuses, by {@link belt.operations.invocation.Risks}, which a plan only names.
+    /// Asks for risks or refuses, by {@link belt.operations.workspace.invocation.Risks}, which a plan only names.
     public Execution guarded(Step guard) {
         return noting(guard).checking(guard);
     }

@@ -2,7 +2,7 @@ package belt.cli.command;
 
 import belt.core.NameRanges;
 import belt.core.Words;
-import belt.operations.state.ClusterState;
+import belt.operations.workspace.state.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

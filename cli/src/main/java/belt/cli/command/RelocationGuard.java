@@ -1,10 +1,10 @@
 package belt.cli.command;
 
-import belt.operations.invocation.Risk;
-import belt.operations.invocation.Risks;
-import belt.operations.plan.PlannedChange;
-import belt.operations.relocation.Relocation;
-import belt.operations.volume.ClaimReassigner;
+import belt.operations.applications.relocation.Relocation;
+import belt.operations.data.volume.ClaimReassigner;
+import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.plan.PlannedChange;
 import java.util.function.Predicate;
 
 /// Tells the operator what a change of nodes does to tasks and their data, before the change and in its plan.

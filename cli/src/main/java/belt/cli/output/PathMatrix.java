@@ -1,7 +1,7 @@
 package belt.cli.output;
 
-import belt.operations.doctor.Diagnosis;
-import belt.operations.doctor.Path;
+import belt.operations.diagnosis.doctor.Diagnosis;
+import belt.operations.diagnosis.doctor.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -7,7 +7,7 @@ import belt.cli.command.Values;
 import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import belt.core.Nearest;
-import belt.operations.invocation.RequestProblem;
+import belt.operations.workspace.invocation.RequestProblem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

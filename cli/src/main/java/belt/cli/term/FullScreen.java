@@ -2,7 +2,7 @@ package belt.cli.term;
 
 import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
-import belt.operations.invocation.Environment;
+import belt.operations.workspace.invocation.Environment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package belt.cli.term;
 
 import belt.core.StopRequest;
-import belt.operations.invocation.Environment;
+import belt.operations.workspace.invocation.Environment;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Objects;

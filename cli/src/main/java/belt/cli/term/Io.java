@@ -1,6 +1,6 @@
 package belt.cli.term;
 
-import belt.operations.invocation.Environment;
+import belt.operations.workspace.invocation.Environment;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

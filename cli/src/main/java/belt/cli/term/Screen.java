@@ -1,6 +1,6 @@
 package belt.cli.term;
 
-import belt.operations.invocation.Environment;
+import belt.operations.workspace.invocation.Environment;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;

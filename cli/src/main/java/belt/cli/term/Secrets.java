@@ -2,7 +2,7 @@ package belt.cli.term;
 
 import belt.core.BeltException;
 import belt.core.Secret;
-import belt.operations.invocation.RequestProblem;
+import belt.operations.workspace.invocation.RequestProblem;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

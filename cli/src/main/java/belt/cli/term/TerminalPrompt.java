@@ -2,9 +2,9 @@ package belt.cli.term;
 
 import belt.core.BeltException;
 import belt.core.Secret;
-import belt.operations.invocation.Prompt;
-import belt.operations.invocation.RequestProblem;
-import belt.operations.invocation.Risk;
+import belt.operations.workspace.invocation.Prompt;
+import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.invocation.Risk;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

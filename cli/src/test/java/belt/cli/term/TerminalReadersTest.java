@@ -17,7 +17,7 @@ class TerminalReadersTest {
     /// Classes that pass the standard input on to a program, here or on a machine.
     private static final List<String> PASS_ON =
             List.of(
-                    "belt.operations.compose.ComposeReader",
+                    "belt.operations.applications.compose.ComposeReader",
                     "belt.cli.command.resource.FileCreate", // `-c -`
                     "belt.cli.command.compat.dockermachine.DriverFlags",
                     "belt.cli.command.compat.dockermachine.Ssh",
@@ -32,7 +32,7 @@ class TerminalReadersTest {
     /// Classes that start programs which have the terminal to themselves.
     private static final List<String> LEND =
             List.of(
-                    "belt.operations.credential.SecretCommand",
+                    "belt.operations.workspace.credential.SecretCommand",
                     "belt.cli.command.play.AnsibleRun",
                     "belt.cli.command.swarm.DockerCli");
 

@@ -1,6 +1,6 @@
 package belt.client;
 
-import belt.core.scale.Autoscale;
+import belt.model.scale.Autoscale;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package belt.client;
 
 import belt.core.Words;
-import belt.core.scale.Autoscale;
-import belt.core.schedule.Schedule;
+import belt.model.scale.Autoscale;
+import belt.model.schedule.Schedule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

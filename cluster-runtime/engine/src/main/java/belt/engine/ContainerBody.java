@@ -1,10 +1,10 @@
 package belt.engine;
 
-import belt.core.image.ClusterImage;
 import belt.model.ContainerSpec;
 import belt.model.Healthcheck;
 import belt.model.LogDriver;
 import belt.model.Mount;
+import belt.model.image.ClusterImage;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;

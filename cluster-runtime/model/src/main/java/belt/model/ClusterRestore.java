@@ -1,7 +1,7 @@
 package belt.model;
 
 import belt.core.RandomId;
-import belt.core.group.GroupLabels;
+import belt.model.group.GroupLabels;
 import java.util.Collection;
 import java.util.List;
 

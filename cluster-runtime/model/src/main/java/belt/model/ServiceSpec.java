@@ -2,8 +2,8 @@ package belt.model;
 
 import belt.core.ClaimLabel;
 import belt.core.Secret;
-import belt.core.scale.Autoscale;
-import belt.core.schedule.Schedule;
+import belt.model.scale.Autoscale;
+import belt.model.schedule.Schedule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

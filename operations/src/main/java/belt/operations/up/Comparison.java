@@ -1,11 +1,11 @@
 package belt.operations.up;
 
-import belt.operations.api.Apis;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.clusterfile.ClusterFile;
-import belt.operations.plan.PlannedChange;
-import belt.operations.stack.StackPlan;
-import belt.operations.stack.VolumeState;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.VolumeState;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,9 +2,9 @@ package belt.operations.up;
 
 import belt.client.ServiceDocument;
 import belt.core.BeltException;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.clusterfile.ClusterFile;
-import belt.operations.file.FileProblem;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.file.FileProblem;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import belt.provider.MachineSize;

@@ -1,13 +1,13 @@
 package belt.operations.up;
 
-import belt.core.group.GroupLabels;
-import belt.operations.api.ApiChanges;
-import belt.operations.api.Apis;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.clusterfile.ClusterFile;
-import belt.operations.clusterfile.GroupRules;
-import belt.operations.group.GroupStatus;
-import belt.operations.machine.MachineOperations;
+import belt.model.group.GroupLabels;
+import belt.operations.access.api.ApiChanges;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.group.GroupStatus;
+import belt.operations.machines.machine.MachineOperations;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.up.clusterfile.GroupRules;
+import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package belt.operations.up;
 
-import belt.operations.clusterfile.ClusterFile;
+import belt.operations.up.clusterfile.ClusterFile;
 import belt.provision.system.SystemRelease;
 import java.util.ArrayList;
 import java.util.Collection;

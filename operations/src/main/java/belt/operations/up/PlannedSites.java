@@ -1,7 +1,7 @@
 package belt.operations.up;
 
 import belt.core.BeltException;
-import belt.operations.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.CreateRequest;
 import belt.provider.MachineProvider;
 import belt.provider.MachineSpec;

@@ -2,14 +2,14 @@ package belt.operations.up;
 
 import belt.client.ClusterClient;
 import belt.core.BeltException;
-import belt.operations.api.Apis;
-import belt.operations.api.SwarmProblem;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.cluster.PoolRequest;
-import belt.operations.clusterfile.ClusterFile;
-import belt.operations.join.ClusterPool;
-import belt.operations.join.PoolChoice;
-import belt.operations.join.UsedRange;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.SwarmProblem;
+import belt.operations.membership.join.ClusterPool;
+import belt.operations.membership.join.PoolChoice;
+import belt.operations.membership.join.UsedRange;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.PoolRequest;
 import java.util.ArrayList;
 import java.util.List;
 

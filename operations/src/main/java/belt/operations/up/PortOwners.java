@@ -2,7 +2,7 @@ package belt.operations.up;
 
 import belt.client.JsonObject;
 import belt.client.PublishedPort;
-import belt.operations.clusterfile.ClusterFile;
+import belt.operations.up.clusterfile.ClusterFile;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,10 +2,10 @@ package belt.operations.up;
 
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.cluster.TranslatedServers;
-import belt.operations.ssh.ClusterSsh;
-import belt.operations.ssh.PortTunnel;
+import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.access.ssh.PortTunnel;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.TranslatedServers;
 import belt.provider.Machine;
 import java.time.Duration;
 import java.util.ArrayList;

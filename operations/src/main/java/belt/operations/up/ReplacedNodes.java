@@ -1,7 +1,7 @@
 package belt.operations.up;
 
-import belt.operations.clusterfile.ClusterFile;
-import belt.operations.power.NodeReplacement;
+import belt.operations.membership.power.NodeReplacement;
+import belt.operations.up.clusterfile.ClusterFile;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,10 +2,10 @@ package belt.operations.up;
 
 import belt.client.ServiceDocument;
 import belt.client.ServiceField;
-import belt.operations.clusterfile.ClusterFile;
-import belt.operations.stack.AppliedService;
-import belt.operations.stack.ClaimRequest;
-import belt.operations.stack.Reconciler;
+import belt.operations.applications.stack.AppliedService;
+import belt.operations.applications.stack.ClaimRequest;
+import belt.operations.applications.stack.Reconciler;
+import belt.operations.up.clusterfile.ClusterFile;
 import java.util.Map;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
 package belt.operations.up;
 
-import belt.operations.cluster.ClusterContext;
-import belt.operations.clusterfile.ClusterFile;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
 import belt.provider.MachineState;

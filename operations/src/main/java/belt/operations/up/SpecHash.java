@@ -2,7 +2,7 @@ package belt.operations.up;
 
 import belt.client.ServiceDocument;
 import belt.core.BeltException;
-import belt.operations.clusterfile.ClusterFile;
+import belt.operations.up.clusterfile.ClusterFile;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

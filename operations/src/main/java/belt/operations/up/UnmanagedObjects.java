@@ -1,11 +1,11 @@
 package belt.operations.up;
 
 import belt.core.NaturalOrder;
-import belt.core.group.GroupLabels;
-import belt.core.route.ProxyLabels;
-import belt.operations.clusterfile.AppliedNode;
-import belt.operations.clusterfile.ClusterFile;
-import belt.operations.plan.PlannedChange;
+import belt.model.group.GroupLabels;
+import belt.model.route.ProxyLabels;
+import belt.operations.up.clusterfile.AppliedNode;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

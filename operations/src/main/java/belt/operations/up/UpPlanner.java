@@ -2,10 +2,10 @@ package belt.operations.up;
 
 import belt.core.BeltException;
 import belt.core.yaml.YamlProblem;
-import belt.operations.cluster.Nodes;
-import belt.operations.cluster.StoppedMachines;
-import belt.operations.clusterfile.AppliedNode;
-import belt.operations.clusterfile.ClusterFile;
+import belt.operations.up.clusterfile.AppliedNode;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.cluster.StoppedMachines;
 import belt.provider.Machine;
 import belt.provider.MachineState;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package belt.operations.up;
 
-import belt.core.group.GroupLabels;
+import belt.model.group.GroupLabels;
 import belt.operations.Progress;
-import belt.operations.api.Apis;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.clusterfile.ClusterFile;
-import belt.operations.doctor.JoinCheck;
-import belt.operations.operation.OperationRecorder;
-import belt.operations.relocation.Relocation;
-import belt.operations.service.Convergence;
-import belt.operations.volume.ClaimReassigner;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.relocation.Relocation;
+import belt.operations.applications.service.Convergence;
+import belt.operations.data.volume.ClaimReassigner;
+import belt.operations.diagnosis.doctor.JoinCheck;
+import belt.operations.membership.operation.OperationRecorder;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.cluster.ClusterContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

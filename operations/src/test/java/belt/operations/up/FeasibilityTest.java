@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.core.BeltException;
-import belt.operations.clusterfile.ClusterFile;
-import belt.operations.clusterfile.ClusterFileReader;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.up.clusterfile.ClusterFileReader;
 import org.junit.jupiter.api.Test;
 
 class FeasibilityTest {

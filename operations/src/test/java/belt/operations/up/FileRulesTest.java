@@ -1,16 +1,16 @@
 package belt.operations.up;
 
-import static belt.operations.firewall.FirewallWorld.AWS;
-import static belt.operations.firewall.FirewallWorld.EAST;
-import static belt.operations.firewall.FirewallWorld.OCEAN;
+import static belt.operations.machines.firewall.FirewallWorld.AWS;
+import static belt.operations.machines.firewall.FirewallWorld.EAST;
+import static belt.operations.machines.firewall.FirewallWorld.OCEAN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.client.PublishedPort;
 import belt.core.BeltException;
-import belt.operations.clusterfile.ClusterFile;
-import belt.operations.clusterfile.ClusterFileReader;
-import belt.operations.firewall.FirewallWorld;
+import belt.operations.machines.firewall.FirewallWorld;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.up.clusterfile.ClusterFileReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
-import belt.operations.credential.AccountFile;
-import belt.operations.plan.PlannedChange;
+import belt.operations.workspace.credential.AccountFile;
+import belt.operations.workspace.plan.PlannedChange;
 
 /// `belt account rm`.
 final class AccountRm implements Command {

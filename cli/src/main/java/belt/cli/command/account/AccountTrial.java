@@ -2,9 +2,9 @@ package belt.cli.command.account;
 
 import belt.cli.command.Call;
 import belt.core.BeltException;
-import belt.operations.cluster.Providers;
-import belt.operations.credential.CredentialFinder;
-import belt.operations.credential.NamedAccount;
+import belt.operations.workspace.cluster.Providers;
+import belt.operations.workspace.credential.CredentialFinder;
+import belt.operations.workspace.credential.NamedAccount;
 import belt.provider.Account;
 import belt.provider.MachineProvider;
 import belt.provider.ProviderContext;

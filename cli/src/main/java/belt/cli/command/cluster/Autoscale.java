@@ -5,16 +5,16 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
-import belt.core.group.GroupLabels;
+import belt.model.group.GroupLabels;
 import belt.operations.Progress;
-import belt.operations.autoscale.GroupController;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.cluster.Providers;
-import belt.operations.clusterfile.Group;
-import belt.operations.clusterfile.GroupRules;
-import belt.operations.file.FileProblem;
-import belt.operations.machine.HostRequirements;
-import belt.operations.mirror.OwnNodeFolder;
+import belt.operations.access.mirror.OwnNodeFolder;
+import belt.operations.machines.machine.HostRequirements;
+import belt.operations.up.autoscale.GroupController;
+import belt.operations.up.clusterfile.Group;
+import belt.operations.up.clusterfile.GroupRules;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.Providers;
+import belt.operations.workspace.file.FileProblem;
 import belt.provider.ProviderType;
 
 /// `belt cluster autoscale`.

@@ -6,10 +6,10 @@ import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.Words;
-import belt.operations.backup.BackupFile;
-import belt.operations.backup.ClusterBackup;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.plan.PlannedChange;
+import belt.operations.data.backup.BackupFile;
+import belt.operations.data.backup.ClusterBackup;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.PlannedChange;
 import java.nio.file.Path;
 
 /// `belt cluster backup`.

@@ -6,9 +6,9 @@ import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
-import belt.operations.cluster.Providers;
-import belt.operations.plan.PlannedChange;
-import belt.operations.state.Workspace;
+import belt.operations.workspace.cluster.Providers;
+import belt.operations.workspace.plan.PlannedChange;
+import belt.operations.workspace.state.Workspace;
 import belt.provider.ProviderType;
 import java.util.List;
 

@@ -7,7 +7,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.TrialRestore;
-import belt.operations.plan.PlannedChange;
+import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package belt.cli.command.cluster;
 
 import belt.core.BeltException;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.invocation.RequestProblem;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.RequestProblem;
 import belt.provider.ProviderOptions;
 import belt.provider.ProviderType;
 import java.util.LinkedHashMap;

@@ -7,12 +7,12 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.Words;
-import belt.operations.api.NodeSelection;
-import belt.operations.backup.BackupFile;
-import belt.operations.backup.ClusterBackup;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.mirror.ClusterLock;
-import belt.operations.plan.PlannedChange;
+import belt.operations.access.api.NodeSelection;
+import belt.operations.access.mirror.ClusterLock;
+import belt.operations.data.backup.BackupFile;
+import belt.operations.data.backup.ClusterBackup;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.PlannedChange;
 import belt.provider.Machine;
 import java.nio.file.Files;
 

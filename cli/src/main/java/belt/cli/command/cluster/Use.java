@@ -6,7 +6,7 @@ import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
-import belt.operations.plan.PlannedChange;
+import belt.operations.workspace.plan.PlannedChange;
 
 /// `belt use`.
 final class Use implements Command {

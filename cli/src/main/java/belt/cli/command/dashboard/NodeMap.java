@@ -3,7 +3,7 @@ package belt.cli.command.dashboard;
 import belt.cli.output.CellText;
 import belt.cli.term.Tint;
 import belt.client.ClusterOverview.Node;
-import belt.operations.dashboard.NodeGroups;
+import belt.operations.diagnosis.dashboard.NodeGroups;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

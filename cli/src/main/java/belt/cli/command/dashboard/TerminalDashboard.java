@@ -4,7 +4,7 @@ import belt.cli.command.dashboard.Frame.Area;
 import belt.cli.command.dashboard.Frame.Page;
 import belt.cli.term.FullScreen;
 import belt.cli.term.FullScreen.Typed;
-import belt.operations.dashboard.BoardFeed;
+import belt.operations.diagnosis.dashboard.BoardFeed;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneId;

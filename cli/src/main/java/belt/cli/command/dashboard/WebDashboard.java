@@ -3,9 +3,9 @@ package belt.cli.command.dashboard;
 import belt.core.BeltException;
 import belt.core.RandomId;
 import belt.core.json.Json;
-import belt.operations.dashboard.Board;
-import belt.operations.invocation.RequestProblem;
-import belt.operations.why.Details;
+import belt.operations.diagnosis.dashboard.Board;
+import belt.operations.diagnosis.why.Details;
+import belt.operations.workspace.invocation.RequestProblem;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -40,7 +40,7 @@ final class WebDashboard implements AutoCloseable {
                     "/dashboard.css", "text/css; charset=utf-8",
                     "/dashboard.js", "text/javascript; charset=utf-8");
 
-    /// Where boards come from: {@link belt.operations.dashboard.BoardFeed#newerThan}.
+    /// Where boards come from: {@link belt.operations.diagnosis.dashboard.BoardFeed#newerThan}.
     interface Source {
         Board newerThan(long known, Duration limit) throws InterruptedException;
     }

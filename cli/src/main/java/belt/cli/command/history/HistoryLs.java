@@ -10,7 +10,7 @@ import belt.client.HistoryEntry;
 import belt.client.JsonObject;
 import belt.core.Durations;
 import belt.core.Words;
-import belt.operations.api.SpecDiff;
+import belt.operations.access.api.SpecDiff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -4,7 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Catalog;
 import belt.cli.command.Command;
 import belt.cli.output.Result;
-import belt.core.image.ClusterImage;
+import belt.model.image.ClusterImage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.client.image.ClusterImageSummary;
 import belt.core.ByteSize;
-import belt.core.image.ClusterImage;
+import belt.model.image.ClusterImage;
 import java.util.LinkedHashMap;
 
 /// `belt image ls`.

@@ -6,12 +6,12 @@ import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.core.Secret;
-import belt.core.image.ClusterImage;
-import belt.operations.api.Apis;
-import belt.operations.image.Builders;
-import belt.operations.image.ImageDelivery;
-import belt.operations.plan.PlannedChange;
-import belt.operations.stack.RegistryLogins;
+import belt.model.image.ClusterImage;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.image.Builders;
+import belt.operations.applications.image.ImageDelivery;
+import belt.operations.applications.stack.RegistryLogins;
+import belt.operations.workspace.plan.PlannedChange;
 
 /// `belt image pull`.
 final class ImagePull implements Command {

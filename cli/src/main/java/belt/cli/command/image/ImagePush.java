@@ -6,13 +6,13 @@ import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.client.link.Upload;
-import belt.core.image.ClusterImage;
-import belt.operations.api.Apis;
-import belt.operations.image.Builders;
-import belt.operations.image.ImageArchives;
-import belt.operations.image.ImageDelivery;
-import belt.operations.invocation.Environment;
-import belt.operations.plan.PlannedChange;
+import belt.model.image.ClusterImage;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.image.Builders;
+import belt.operations.applications.image.ImageArchives;
+import belt.operations.applications.image.ImageDelivery;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.plan.PlannedChange;
 
 /// `belt image push`.
 final class ImagePush implements Command {

@@ -7,9 +7,9 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.image.ClusterImageSummary;
 import belt.core.BeltException;
-import belt.operations.image.ImageDelivery;
-import belt.operations.image.ImageProblem;
-import belt.operations.plan.PlannedChange;
+import belt.operations.applications.image.ImageDelivery;
+import belt.operations.applications.image.ImageProblem;
+import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 import java.util.Optional;
 

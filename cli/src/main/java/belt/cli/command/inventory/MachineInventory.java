@@ -2,10 +2,10 @@ package belt.cli.command.inventory;
 
 import belt.cli.command.Call;
 import belt.core.ShellWords;
-import belt.operations.api.NodeSelection;
-import belt.operations.cluster.Nodes;
-import belt.operations.state.ClusterState;
-import belt.operations.state.NodeFacts;
+import belt.operations.access.api.NodeSelection;
+import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.NodeFacts;
 import belt.playbooks.inventory.Inventory;
 import belt.provider.Machine;
 import belt.provision.ssh.hostkey.KnownHosts;

@@ -6,8 +6,8 @@ import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
-import belt.operations.plan.PlannedChange;
-import belt.operations.state.ClusterState;
+import belt.operations.workspace.plan.PlannedChange;
+import belt.operations.workspace.state.ClusterState;
 
 /// `belt active`.
 final class Active implements Command {

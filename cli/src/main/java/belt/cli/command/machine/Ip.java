@@ -5,8 +5,8 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
-import belt.operations.api.NodeSelection;
-import belt.operations.ssh.ClusterSsh;
+import belt.operations.access.api.NodeSelection;
+import belt.operations.access.ssh.ClusterSsh;
 import belt.provider.Machine;
 
 /// `belt ip`: only the address on stdout, since scripts use it in `$(…)`.

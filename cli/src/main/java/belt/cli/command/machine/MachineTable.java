@@ -2,11 +2,11 @@ package belt.cli.command.machine;
 
 import belt.cli.output.View;
 import belt.cli.term.Tint;
-import belt.operations.cluster.ClusterSites;
-import belt.operations.creation.Item;
-import belt.operations.join.MachinesInProgress;
-import belt.operations.machine.MachineOperations;
-import belt.operations.state.ClusterState;
+import belt.operations.machines.creation.Item;
+import belt.operations.machines.machine.MachineOperations;
+import belt.operations.membership.join.MachinesInProgress;
+import belt.operations.workspace.cluster.ClusterSites;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import belt.provider.MachineNetwork;
 import belt.provider.Site;

@@ -1,7 +1,7 @@
 package belt.cli.command.machine;
 
 import belt.cli.output.View;
-import belt.operations.cluster.MachineLabels;
+import belt.operations.workspace.cluster.MachineLabels;
 import belt.provider.Capability;
 import belt.provider.Machine;
 import belt.provider.ProviderType;

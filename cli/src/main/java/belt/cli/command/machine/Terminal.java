@@ -3,7 +3,7 @@ package belt.cli.command.machine;
 import belt.cli.command.Call;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
-import belt.operations.ssh.ClusterSsh;
+import belt.operations.access.ssh.ClusterSsh;
 import belt.provider.Machine;
 import belt.provision.ssh.RemoteTerminal;
 import belt.provision.ssh.SshClient;

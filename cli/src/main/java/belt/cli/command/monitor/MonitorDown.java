@@ -5,10 +5,10 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
-import belt.operations.api.Apis;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.monitor.MonitorRules;
-import belt.operations.monitor.MonitorStack;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.monitor.MonitorRules;
+import belt.operations.applications.monitor.MonitorStack;
+import belt.operations.workspace.cluster.ClusterContext;
 
 /// `belt monitor down`.
 final class MonitorDown implements Command {

@@ -8,12 +8,12 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
-import belt.operations.api.Apis;
-import belt.operations.invocation.RequestProblem;
-import belt.operations.monitor.PushAddress;
-import belt.operations.plan.PlannedChange;
-import belt.operations.plan.PlannedChange.Action;
-import belt.operations.state.SecretWords;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.monitor.PushAddress;
+import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.plan.PlannedChange;
+import belt.operations.workspace.plan.PlannedChange.Action;
+import belt.operations.workspace.state.SecretWords;
 import java.util.regex.Pattern;
 
 /// `belt monitor push`: where the leader sends the cluster's metrics.

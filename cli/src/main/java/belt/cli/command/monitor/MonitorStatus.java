@@ -7,9 +7,9 @@ import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.client.ServiceSummary;
-import belt.operations.api.Apis;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.monitor.MonitorStack;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.monitor.MonitorStack;
+import belt.operations.workspace.cluster.ClusterContext;
 import java.util.Map;
 
 /// `belt monitor status`.

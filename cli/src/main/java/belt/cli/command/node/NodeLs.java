@@ -7,9 +7,9 @@ import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.client.NodeSummary;
-import belt.operations.api.Apis;
-import belt.operations.power.InterruptedUpgrades;
-import belt.operations.power.ManagerUpgradePlan;
+import belt.operations.access.api.Apis;
+import belt.operations.membership.upgrade.InterruptedUpgrades;
+import belt.operations.membership.upgrade.ManagerUpgradePlan;
 import java.util.List;
 
 /// `belt node ls`.

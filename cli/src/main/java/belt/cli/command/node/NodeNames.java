@@ -6,9 +6,9 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Nearest;
-import belt.operations.api.Apis;
-import belt.operations.api.NodeSelection;
-import belt.operations.state.Selector;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.NodeSelection;
+import belt.operations.workspace.state.Selector;
 import java.util.ArrayList;
 import java.util.List;
 

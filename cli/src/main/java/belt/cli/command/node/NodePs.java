@@ -7,7 +7,7 @@ import belt.cli.command.Spec;
 import belt.cli.command.service.TaskTable;
 import belt.client.NodeSummary;
 import belt.client.TaskSummary;
-import belt.operations.api.Apis;
+import belt.operations.access.api.Apis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

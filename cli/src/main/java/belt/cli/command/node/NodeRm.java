@@ -9,11 +9,11 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.operations.api.ApiChanges;
-import belt.operations.api.Apis;
-import belt.operations.invocation.Risks;
-import belt.operations.plan.PlannedChange;
-import belt.operations.relocation.Forecast;
+import belt.operations.access.api.ApiChanges;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 
 /// `belt node rm`.

@@ -9,12 +9,12 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.operations.api.Apis;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.join.JoinProblem;
-import belt.operations.machine.ManagerRules;
-import belt.operations.plan.PlannedChange;
-import belt.operations.relocation.Forecast;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.machines.machine.ManagerRules;
+import belt.operations.membership.join.JoinProblem;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 
 /// `belt node promote` and `belt node demote`.

@@ -13,12 +13,12 @@ import belt.cli.problem.CliProblem;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.operations.api.Apis;
-import belt.operations.api.SpecDiff;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.machine.ManagerRules;
-import belt.operations.plan.PlannedChange;
-import belt.operations.relocation.Forecast;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.SpecDiff;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.machines.machine.ManagerRules;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 import java.util.Map;
 

@@ -9,10 +9,10 @@ import belt.cli.output.Result;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.core.FileFailure;
-import belt.operations.object.ChangeRecorder;
-import belt.operations.object.ClusterObjects;
-import belt.operations.object.ObjectProblem;
-import belt.operations.plan.PlannedChange;
+import belt.operations.applications.object.ChangeRecorder;
+import belt.operations.applications.object.ClusterObjects;
+import belt.operations.applications.object.ObjectProblem;
+import belt.operations.workspace.plan.PlannedChange;
 import java.io.IOException;
 import java.nio.file.Files;
 

@@ -3,7 +3,7 @@ package belt.cli.command.object;
 import belt.client.JsonObject;
 import belt.client.ServiceField;
 import belt.core.json.Json;
-import belt.operations.object.ClusterObjects;
+import belt.operations.applications.object.ClusterObjects;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

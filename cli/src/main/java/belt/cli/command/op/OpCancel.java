@@ -7,14 +7,14 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
-import belt.operations.api.Apis;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.operation.ClusterOperation;
-import belt.operations.operation.OpenCreates;
-import belt.operations.operation.OperationProblem;
-import belt.operations.operation.OperationRecords;
-import belt.operations.plan.PlannedChange;
-import belt.operations.power.InterruptedUpgrades;
+import belt.operations.access.api.Apis;
+import belt.operations.membership.operation.ClusterOperation;
+import belt.operations.membership.operation.OpenCreates;
+import belt.operations.membership.operation.OperationProblem;
+import belt.operations.membership.operation.OperationRecords;
+import belt.operations.membership.upgrade.InterruptedUpgrades;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.PlannedChange;
 
 /// `belt op cancel`.
 final class OpCancel implements Command {

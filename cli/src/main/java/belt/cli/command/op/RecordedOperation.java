@@ -2,9 +2,9 @@ package belt.cli.command.op;
 
 import belt.cli.command.Call;
 import belt.operations.Progress;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.mirror.ClusterLock;
-import belt.operations.operation.OperationRecorder;
+import belt.operations.access.mirror.ClusterLock;
+import belt.operations.membership.operation.OperationRecorder;
+import belt.operations.workspace.cluster.ClusterContext;
 
 /// A change of many nodes that takes minutes. It can be interrupted between two steps, and everybody who looks at the
 /// cluster sees it.

@@ -10,7 +10,7 @@ import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.core.ShellWords;
-import belt.operations.invocation.Risk;
+import belt.operations.workspace.invocation.Risk;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

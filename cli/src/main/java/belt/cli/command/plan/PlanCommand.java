@@ -9,7 +9,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
-import belt.operations.state.SecretWords;
+import belt.operations.workspace.state.SecretWords;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import belt.cli.command.Globals;
 import belt.cli.command.PlanInputs;
 import belt.cli.output.Out;
 import belt.cli.term.Io;
-import belt.operations.plan.PlannedChange;
+import belt.operations.workspace.plan.PlannedChange;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

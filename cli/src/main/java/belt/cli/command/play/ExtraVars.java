@@ -2,7 +2,7 @@ package belt.cli.command.play;
 
 import belt.cli.command.Call;
 import belt.core.BeltException;
-import belt.operations.invocation.RequestProblem;
+import belt.operations.workspace.invocation.RequestProblem;
 import belt.playbooks.task.VariablesFile;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package belt.cli.command.play;
 
 import belt.cli.command.Call;
-import belt.operations.ssh.ClusterSsh;
+import belt.operations.access.ssh.ClusterSsh;
 import belt.provider.Machine;
 import belt.provision.ssh.SshClient;
 import belt.provision.ssh.SshSession;

@@ -2,7 +2,7 @@ package belt.cli.command.provider;
 
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
-import belt.operations.credential.CredentialFinder;
+import belt.operations.workspace.credential.CredentialFinder;
 import belt.provider.ProviderContext;
 import belt.provider.ProviderType;
 import belt.provider.Surroundings;

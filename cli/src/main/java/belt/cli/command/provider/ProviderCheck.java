@@ -8,7 +8,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.cluster.Defines;
 import belt.cli.output.Result;
-import belt.operations.cluster.Providers;
+import belt.operations.workspace.cluster.Providers;
 import belt.provider.Account;
 import belt.provider.Capability;
 import belt.provider.MachineProvider;

@@ -8,7 +8,7 @@ import belt.cli.command.Spec;
 import belt.cli.output.View;
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.operations.cluster.Providers;
+import belt.operations.workspace.cluster.Providers;
 import belt.provider.Capability;
 import belt.provider.ProviderType;
 import java.util.ArrayList;

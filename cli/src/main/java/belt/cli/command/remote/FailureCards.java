@@ -6,7 +6,7 @@ import belt.cli.output.FailureReport;
 import belt.core.BeltException;
 import belt.core.NameRanges;
 import belt.core.Words;
-import belt.operations.ssh.FailureGroup;
+import belt.operations.access.ssh.FailureGroup;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -11,9 +11,9 @@ import belt.client.JsonObject;
 import belt.core.BeltException;
 import belt.core.ShellWords;
 import belt.net.Cidr;
-import belt.operations.api.Apis;
-import belt.operations.invocation.RequestProblem;
-import belt.operations.stack.StackStep;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.stack.StackStep;
+import belt.operations.workspace.invocation.RequestProblem;
 import java.util.List;
 import java.util.Map;
 

@@ -2,7 +2,7 @@ package belt.cli.command.resource;
 
 import belt.cli.command.Catalog;
 import belt.cli.command.Command;
-import belt.operations.service.ResourceKind;
+import belt.operations.applications.service.ResourceKind;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

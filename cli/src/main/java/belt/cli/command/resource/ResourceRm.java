@@ -8,11 +8,11 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
-import belt.operations.api.Apis;
-import belt.operations.object.ObjectProblem;
-import belt.operations.plan.PlannedChange;
-import belt.operations.service.Resource;
-import belt.operations.service.ResourceKind;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.object.ObjectProblem;
+import belt.operations.applications.service.Resource;
+import belt.operations.applications.service.ResourceKind;
+import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 
 /// `belt secret rm`, `belt config rm` and `belt network rm`.

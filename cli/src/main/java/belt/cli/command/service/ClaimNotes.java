@@ -4,8 +4,8 @@ import belt.cli.command.Call;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.core.ClaimLabel;
-import belt.operations.stack.ClaimPlan;
-import belt.operations.stack.StackStep;
+import belt.operations.applications.stack.ClaimPlan;
+import belt.operations.applications.stack.StackStep;
 
 /// Tells the operator what claims mean for a service that is created or updated.
 final class ClaimNotes {

@@ -3,8 +3,8 @@ package belt.cli.command.service;
 import belt.cli.command.Call;
 import belt.cli.term.Interrupts;
 import belt.operations.Progress;
-import belt.operations.api.Apis;
-import belt.operations.service.Convergence;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.service.Convergence;
 import java.util.List;
 
 /// Shows how far services are until they have converged. Ctrl-C ends the waiting, and the cluster continues.

@@ -1,7 +1,7 @@
 package belt.cli.command.service;
 
 import belt.core.BeltException;
-import belt.operations.invocation.RequestProblem;
+import belt.operations.workspace.invocation.RequestProblem;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

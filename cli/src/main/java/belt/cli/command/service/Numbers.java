@@ -2,7 +2,7 @@ package belt.cli.command.service;
 
 import belt.core.BeltException;
 import belt.core.ByteSize;
-import belt.operations.invocation.RequestProblem;
+import belt.operations.workspace.invocation.RequestProblem;
 import java.math.BigDecimal;
 
 /// Numbers as service options have them.

@@ -2,7 +2,7 @@ package belt.cli.command.service;
 
 import belt.client.PublishedPort;
 import belt.core.BeltException;
-import belt.operations.invocation.RequestProblem;
+import belt.operations.workspace.invocation.RequestProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

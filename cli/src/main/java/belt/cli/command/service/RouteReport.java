@@ -2,12 +2,12 @@ package belt.cli.command.service;
 
 import belt.cli.command.Call;
 import belt.cli.term.Interrupts;
-import belt.core.route.ProxyLabels;
-import belt.core.route.Route;
+import belt.model.route.ProxyLabels;
+import belt.model.route.Route;
 import belt.operations.Progress;
-import belt.operations.api.Apis;
-import belt.operations.route.RouteState;
-import belt.operations.route.RouteStates;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.route.RouteState;
+import belt.operations.applications.route.RouteStates;
 import java.util.Collection;
 import java.util.List;
 

@@ -7,8 +7,8 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.ServiceSummary;
-import belt.operations.api.Apis;
-import belt.operations.plan.PlannedChange;
+import belt.operations.access.api.Apis;
+import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -14,7 +14,7 @@ import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.NaturalOrder;
 import belt.core.Words;
-import belt.operations.api.NodeIndex;
+import belt.operations.access.api.NodeIndex;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import belt.client.usage.UsageSummary;
 import belt.core.BeltException;
 import belt.core.ByteSize;
 import belt.core.NaturalOrder;
-import belt.core.scale.Autoscale;
+import belt.model.scale.Autoscale;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -7,7 +7,7 @@ import belt.cli.command.Globals;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.View;
-import belt.operations.stack.StackNames;
+import belt.operations.applications.stack.StackNames;
 import java.util.List;
 import java.util.Map;
 

@@ -6,7 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.command.service.TaskTable;
 import belt.client.ClusterClient;
-import belt.operations.stack.StackNames;
+import belt.operations.applications.stack.StackNames;
 
 /// `belt stack ps`.
 final class StackPs implements Command {

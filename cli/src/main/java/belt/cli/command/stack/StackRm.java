@@ -6,11 +6,11 @@ import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
-import belt.operations.api.Apis;
-import belt.operations.stack.LiveStack;
-import belt.operations.stack.StackNames;
-import belt.operations.stack.StackPlan;
-import belt.operations.stack.StackRun;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackNames;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackRun;
 import java.util.ArrayList;
 import java.util.List;
 

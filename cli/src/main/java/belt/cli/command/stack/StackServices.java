@@ -8,7 +8,7 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.service.ServiceTable;
 import belt.client.ServiceSummary;
-import belt.operations.stack.StackNames;
+import belt.operations.applications.stack.StackNames;
 import java.util.List;
 
 /// `belt stack services`.

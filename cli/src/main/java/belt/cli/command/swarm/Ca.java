@@ -12,9 +12,9 @@ import belt.cli.term.Interrupts;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.operations.Progress;
-import belt.operations.api.Apis;
-import belt.operations.join.CaRotation;
-import belt.operations.plan.PlannedChange;
+import belt.operations.access.api.Apis;
+import belt.operations.membership.join.CaRotation;
+import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 import java.util.Map;
 

@@ -6,7 +6,7 @@ import belt.cli.problem.CliProblem;
 import belt.core.BeltException;
 import belt.core.FileFailure;
 import belt.core.TextFile;
-import belt.operations.invocation.RequestProblem;
+import belt.operations.workspace.invocation.RequestProblem;
 import belt.pki.CaFiles;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.SwarmTokens;
 import belt.core.Secret;
-import belt.operations.api.ManagerPlace;
+import belt.operations.access.api.ManagerPlace;
 import belt.provider.IpAddress;
 import belt.provider.Site;
 

@@ -3,7 +3,7 @@ package belt.cli.command.swarm;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.json.Json;
-import belt.operations.invocation.RequestProblem;
+import belt.operations.workspace.invocation.RequestProblem;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,8 +2,8 @@ package belt.cli.command.up;
 
 import belt.cli.command.Call;
 import belt.core.BeltException;
-import belt.operations.cluster.Providers;
-import belt.operations.clusterfile.ClusterFile;
+import belt.operations.up.clusterfile.ClusterFile;
+import belt.operations.workspace.cluster.Providers;
 import belt.provider.ProviderType;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package belt.cli.command.volume;
 import belt.cli.output.View;
 import belt.core.ByteSize;
 import belt.core.Words;
-import belt.operations.volume.RetainedCopy;
+import belt.operations.data.volume.RetainedCopy;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Locale;

@@ -7,13 +7,13 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ServiceSummary;
-import belt.operations.api.Apis;
-import belt.operations.plan.PlannedChange;
-import belt.operations.service.Convergence;
-import belt.operations.service.JobStart;
-import belt.operations.volume.BackupJob;
-import belt.operations.volume.BackupRepository;
-import belt.operations.volume.ClaimedVolume;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.service.Convergence;
+import belt.operations.applications.service.JobStart;
+import belt.operations.data.volume.BackupJob;
+import belt.operations.data.volume.BackupRepository;
+import belt.operations.data.volume.ClaimedVolume;
+import belt.operations.workspace.plan.PlannedChange;
 
 /// `belt volume backup`.
 final class VolumeBackup implements Command {

@@ -8,15 +8,15 @@ import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.core.BeltException;
-import belt.operations.api.Apis;
-import belt.operations.api.NodeSelection;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.invocation.Risk;
-import belt.operations.invocation.Risks;
-import belt.operations.plan.PlannedChange;
-import belt.operations.volume.ClaimedVolume;
-import belt.operations.volume.RetainedCopy;
-import belt.operations.volume.VolumeProblem;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.NodeSelection;
+import belt.operations.data.volume.ClaimedVolume;
+import belt.operations.data.volume.RetainedCopy;
+import belt.operations.data.volume.VolumeProblem;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 
 /// `belt volume rm`.

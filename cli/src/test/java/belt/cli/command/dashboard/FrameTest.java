@@ -11,7 +11,7 @@ import belt.client.ClusterOverview.Service;
 import belt.client.ClusterOverview.Trouble;
 import belt.client.EventStream.Event;
 import belt.client.JsonObject;
-import belt.operations.dashboard.Board;
+import belt.operations.diagnosis.dashboard.Board;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package belt.agent.image;
 import belt.api.Message;
 import belt.api.MessageCodec;
 import belt.core.codec.MalformedException;
-import belt.core.image.ClusterImage;
+import belt.model.image.ClusterImage;
 import belt.transport.CloseCause;
 import belt.transport.DialOptions;
 import belt.transport.Stream;

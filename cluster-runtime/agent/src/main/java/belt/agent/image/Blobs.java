@@ -4,7 +4,7 @@ import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.core.ByteSize;
 import belt.core.Sha256;
-import belt.core.image.ClusterImage;
+import belt.model.image.ClusterImage;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;

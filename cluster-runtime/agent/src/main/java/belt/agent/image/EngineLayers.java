@@ -1,8 +1,8 @@
 package belt.agent.image;
 
 import belt.core.Sha256;
-import belt.core.image.ClusterImage;
 import belt.core.json.JsonReader;
+import belt.model.image.ClusterImage;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package belt.agent.image;
 
-import belt.core.image.ClusterImage;
 import belt.core.json.Json;
 import belt.core.tar.TarInput;
 import belt.core.tar.TarOutput;
+import belt.model.image.ClusterImage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -2,8 +2,8 @@ package belt.agent.image;
 
 import belt.api.Message;
 import belt.core.BeltException;
-import belt.core.image.ClusterImage;
 import belt.engine.DockerEngine;
+import belt.model.image.ClusterImage;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;

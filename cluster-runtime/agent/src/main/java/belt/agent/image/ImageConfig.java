@@ -1,7 +1,7 @@
 package belt.agent.image;
 
-import belt.core.image.ClusterImage;
 import belt.core.json.JsonReader;
+import belt.model.image.ClusterImage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package belt.agent.image;
 
 import belt.core.BeltException;
 import belt.core.RandomId;
-import belt.core.image.ClusterImage;
 import belt.core.tar.TarInput;
 import belt.engine.DockerEngine;
+import belt.model.image.ClusterImage;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

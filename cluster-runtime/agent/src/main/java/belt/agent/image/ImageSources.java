@@ -2,8 +2,8 @@ package belt.agent.image;
 
 import belt.core.Deadline;
 import belt.core.Secret;
-import belt.core.image.ClusterImage;
 import belt.engine.EngineImages;
+import belt.model.image.ClusterImage;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package belt.agent.image;
 
-import belt.core.image.ClusterImage;
 import belt.engine.EngineImages;
+import belt.model.image.ClusterImage;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;

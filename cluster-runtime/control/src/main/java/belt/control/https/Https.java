@@ -2,10 +2,10 @@ package belt.control.https;
 
 import belt.core.Backoff;
 import belt.core.Deadline;
-import belt.core.route.ProxyLabels;
-import belt.core.route.Route;
 import belt.model.Service;
 import belt.model.StoredFile;
+import belt.model.route.ProxyLabels;
+import belt.model.route.Route;
 import belt.store.Change;
 import belt.store.Proposer;
 import belt.store.Store;

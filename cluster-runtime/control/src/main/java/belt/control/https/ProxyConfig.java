@@ -1,7 +1,7 @@
 package belt.control.https;
 
-import belt.core.route.Route;
 import belt.model.FileKind;
+import belt.model.route.Route;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -2,8 +2,6 @@ package belt.control.https;
 
 import belt.control.constraint.Constraints;
 import belt.core.Constraint;
-import belt.core.route.ProxyLabels;
-import belt.core.route.RouteLabels;
 import belt.model.ContainerSpec;
 import belt.model.EndpointMode;
 import belt.model.EndpointSpec;
@@ -25,6 +23,8 @@ import belt.model.TaskSpec;
 import belt.model.TaskState;
 import belt.model.UpdateConfig;
 import belt.model.UpdateOrder;
+import belt.model.route.ProxyLabels;
+import belt.model.route.RouteLabels;
 import belt.store.View;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package belt.control.https;
 
-import belt.core.route.Acme;
-import belt.core.route.Route;
 import belt.model.NetworkAttachment;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
+import belt.model.route.Acme;
+import belt.model.route.Route;
 import belt.store.SpecNetworks;
 import belt.store.View;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package belt.control.image;
 
-import belt.core.image.ClusterImage;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
 import belt.model.Service;
 import belt.model.ServiceSpec;
+import belt.model.image.ClusterImage;
 import belt.store.View;
 import java.time.Duration;
 import java.time.Instant;

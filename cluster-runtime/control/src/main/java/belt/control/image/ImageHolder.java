@@ -2,10 +2,10 @@ package belt.control.image;
 
 import belt.api.Message;
 import belt.control.dispatcher.NodeLink;
-import belt.core.image.ClusterImage;
 import belt.model.ImageSummary;
 import belt.model.NodeId;
 import belt.model.Role;
+import belt.model.image.ClusterImage;
 import belt.store.View;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,9 +1,9 @@
 package belt.control.ops;
 
-import belt.core.scale.Autoscale;
 import belt.model.Service;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
+import belt.model.scale.Autoscale;
 import belt.store.SpecNetworks;
 import belt.store.View;
 

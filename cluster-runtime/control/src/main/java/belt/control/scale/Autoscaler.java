@@ -2,11 +2,11 @@ package belt.control.scale;
 
 import belt.control.loop.ControlLoop;
 import belt.control.loop.Outbox;
-import belt.core.scale.Autoscale;
 import belt.model.Scaling;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.Usage;
+import belt.model.scale.Autoscale;
 import belt.store.Action;
 import belt.store.Change;
 import belt.store.Store;

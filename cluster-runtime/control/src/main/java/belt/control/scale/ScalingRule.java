@@ -2,10 +2,10 @@ package belt.control.scale;
 
 import belt.core.ByteSize;
 import belt.core.Durations;
-import belt.core.scale.Autoscale;
 import belt.model.Service;
 import belt.model.UpdateStatus;
 import belt.model.Usage;
+import belt.model.scale.Autoscale;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package belt.control.schedule;
 
 import belt.control.loop.ControlLoop;
 import belt.control.loop.Outbox;
-import belt.core.schedule.Schedule;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.TaskState;
+import belt.model.schedule.Schedule;
 import belt.store.Action;
 import belt.store.Change;
 import belt.store.Store;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import belt.control.FakeClock;
 import belt.core.Deadline;
-import belt.core.route.ProxyLabels;
 import belt.model.FileKind;
 import belt.model.ServiceId;
+import belt.model.route.ProxyLabels;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.control.Specs;
 import belt.control.SteppedCluster;
-import belt.core.route.ProxyLabels;
 import belt.model.EndpointMode;
 import belt.model.EndpointSpec;
 import belt.model.FileKind;
@@ -18,6 +17,7 @@ import belt.model.PublishMode;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.Task;
+import belt.model.route.ProxyLabels;
 import belt.store.Action;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package belt.control.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.core.scale.Autoscale;
 import belt.model.ServiceId;
 import belt.model.Usage;
+import belt.model.scale.Autoscale;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package belt.daemon.api;
 
 import belt.agent.image.NodeImages;
 import belt.core.Secret;
-import belt.core.image.ClusterImage;
 import belt.http.swarm.node.ClusterImages;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
+import belt.model.image.ClusterImage;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;

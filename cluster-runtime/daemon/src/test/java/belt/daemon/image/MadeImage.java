@@ -1,10 +1,10 @@
 package belt.daemon.image;
 
 import belt.core.Sha256;
-import belt.core.image.ClusterImage;
 import belt.core.json.Json;
 import belt.core.tar.TarOutput;
 import belt.daemon.testkit.TestNode;
+import belt.model.image.ClusterImage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

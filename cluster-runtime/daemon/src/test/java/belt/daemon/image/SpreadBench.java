@@ -3,10 +3,10 @@ package belt.daemon.image;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
-import belt.core.image.ClusterImage;
 import belt.daemon.testkit.FakeMachine;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
+import belt.model.image.ClusterImage;
 import java.time.Duration;
 import java.util.List;
 

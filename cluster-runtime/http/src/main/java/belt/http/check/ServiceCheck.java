@@ -1,7 +1,6 @@
 package belt.http.check;
 
 import belt.core.ClaimLabel;
-import belt.core.schedule.Schedule;
 import belt.http.dto.Rpc;
 import belt.http.server.ApiError;
 import belt.model.EndpointMode;
@@ -14,6 +13,7 @@ import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.SubsetLabel;
 import belt.model.UpdateConfig;
+import belt.model.schedule.Schedule;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -6,9 +6,9 @@ import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
-import belt.operations.api.Endpoint;
-import belt.operations.cluster.MachineProblem;
-import belt.operations.state.ClusterState;
+import belt.operations.access.api.Endpoint;
+import belt.operations.workspace.cluster.MachineProblem;
+import belt.operations.workspace.state.ClusterState;
 import belt.provider.Machine;
 import java.util.Optional;
 

@@ -6,8 +6,8 @@ import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
-import belt.operations.api.Endpoint;
-import belt.operations.cluster.MachineProblem;
+import belt.operations.access.api.Endpoint;
+import belt.operations.workspace.cluster.MachineProblem;
 import java.nio.file.Path;
 
 /// `belt machine config`: the docker CLI's options for a machine.

@@ -8,10 +8,10 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.swarm.DockerShell;
 import belt.core.BeltException;
-import belt.operations.api.Apis;
-import belt.operations.api.Endpoint;
-import belt.operations.cluster.MachineProblem;
-import belt.operations.plan.PlannedChange;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.Endpoint;
+import belt.operations.workspace.cluster.MachineProblem;
+import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package belt.cli.command.compat.dockermachine;
 
 import belt.client.Credentials;
-import belt.operations.api.Endpoint;
+import belt.operations.access.api.Endpoint;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

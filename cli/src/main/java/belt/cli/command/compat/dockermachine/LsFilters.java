@@ -2,7 +2,7 @@ package belt.cli.command.compat.dockermachine;
 
 import belt.core.BeltException;
 import belt.core.Nearest;
-import belt.operations.cluster.MachineProblem;
+import belt.operations.workspace.cluster.MachineProblem;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
-import belt.operations.ssh.ClusterSsh;
+import belt.operations.access.ssh.ClusterSsh;
 import belt.provider.Machine;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
-import belt.operations.cluster.MachineProblem;
+import belt.operations.workspace.cluster.MachineProblem;
 import java.util.List;
 
 /// What all verbs share: Docker Machine's global options and its exit codes. It wraps the verb itself.

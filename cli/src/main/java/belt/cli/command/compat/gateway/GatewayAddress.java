@@ -1,8 +1,8 @@
 package belt.cli.command.compat.gateway;
 
 import belt.core.BeltException;
-import belt.operations.compat.discovery.HostPort;
-import belt.operations.invocation.RequestProblem;
+import belt.operations.workspace.discovery.HostPort;
+import belt.operations.workspace.invocation.RequestProblem;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

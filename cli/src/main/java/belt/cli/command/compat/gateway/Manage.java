@@ -13,7 +13,7 @@ import belt.gateway.Gateway;
 import belt.gateway.placement.Filter;
 import belt.gateway.placement.Placement;
 import belt.gateway.placement.Strategy;
-import belt.operations.invocation.RequestProblem;
+import belt.operations.workspace.invocation.RequestProblem;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package belt.cli.command.compat.gateway;
 
 import belt.client.OperatorSummary;
 import belt.core.BeltException;
-import belt.operations.api.Apis;
+import belt.operations.access.api.Apis;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.Predicate;

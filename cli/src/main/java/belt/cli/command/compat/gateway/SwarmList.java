@@ -5,7 +5,7 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Spec;
 import belt.cli.output.View;
-import belt.operations.compat.discovery.HostPort;
+import belt.operations.workspace.discovery.HostPort;
 import java.util.Map;
 
 /// `belt swarm list`, as `swarm list` was: one address a line.

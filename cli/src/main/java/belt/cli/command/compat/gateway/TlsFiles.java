@@ -3,7 +3,7 @@ package belt.cli.command.compat.gateway;
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.core.BeltException;
-import belt.operations.invocation.RequestProblem;
+import belt.operations.workspace.invocation.RequestProblem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

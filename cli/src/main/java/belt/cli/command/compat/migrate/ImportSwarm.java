@@ -6,12 +6,12 @@ import belt.cli.command.Execution;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.compat.gateway.DiscoveryOptions;
-import belt.operations.cluster.ClusterContext;
-import belt.operations.compat.discovery.HostPort;
-import belt.operations.compat.migration.ImportReport;
-import belt.operations.compat.migration.SwarmImport;
-import belt.operations.mirror.ClusterLock;
-import belt.operations.plan.PlannedChange;
+import belt.operations.access.mirror.ClusterLock;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.discovery.HostPort;
+import belt.operations.workspace.migration.ImportReport;
+import belt.operations.workspace.migration.SwarmImport;
+import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
 
 /// `belt import swarm`.

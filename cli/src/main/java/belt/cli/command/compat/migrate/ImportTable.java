@@ -4,10 +4,10 @@ import belt.cli.command.Call;
 import belt.cli.command.Exit;
 import belt.cli.output.View;
 import belt.core.BeltException;
-import belt.operations.compat.migration.ImportProblem;
-import belt.operations.compat.migration.ImportReport;
-import belt.operations.compat.migration.ImportReport.Fate;
-import belt.operations.compat.migration.ImportReport.Line;
+import belt.operations.workspace.migration.ImportProblem;
+import belt.operations.workspace.migration.ImportReport;
+import belt.operations.workspace.migration.ImportReport.Fate;
+import belt.operations.workspace.migration.ImportReport.Line;
 
 /// Prints what became of each thing that was to be imported.
 final class ImportTable {

@@ -2,8 +2,8 @@ package belt.cli.command.compat.migrate;
 
 import belt.cli.command.Call;
 import belt.cli.command.Globals;
-import belt.operations.state.ClusterState;
-import belt.operations.state.Workspace;
+import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.Workspace;
 import java.util.Map;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.cli.Belt;
 import belt.cli.term.Io;
 import belt.cli.term.Terminals;
-import belt.operations.node.EngineMove;
+import belt.operations.machines.node.EngineMove;
 import belt.provision.ssh.TestSshd;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,6 +1,6 @@
 package belt.control.https.acme;
 
-import belt.core.route.Acme;
+import belt.model.route.Acme;
 import belt.pki.Pem;
 import java.io.IOException;
 import java.net.MalformedURLException;

@@ -1,7 +1,6 @@
 package belt.http.swarm.image;
 
 import belt.core.Secret;
-import belt.core.image.ClusterImage;
 import belt.http.check.ImageName;
 import belt.http.json.JsonWriter;
 import belt.http.server.ApiError;
@@ -12,6 +11,7 @@ import belt.http.swarm.node.ClusterImages;
 import belt.http.swarm.node.LocalNode;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
+import belt.model.image.ClusterImage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package belt.http.swarm.monitor;
 
-import belt.core.group.GroupLabels;
 import belt.http.dto.NodeJson;
 import belt.http.dto.Words;
 import belt.model.Cluster;
@@ -16,6 +15,7 @@ import belt.model.StoredFile;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.UpdateStatus;
+import belt.model.group.GroupLabels;
 import belt.store.Change;
 import belt.store.View;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package belt.http.swarm.monitor;
 
 import belt.core.Deadline;
-import belt.core.group.GroupLabels;
 import belt.http.swarm.node.InfoApi;
 import belt.http.swarm.node.LocalNode;
 import belt.model.Cluster;
+import belt.model.group.GroupLabels;
 import belt.store.Change;
 import belt.store.Store;
 import belt.store.View;

@@ -1,11 +1,11 @@
 package belt.http.swarm.node;
 
 import belt.core.ClaimLabel;
-import belt.core.route.Acme;
-import belt.core.route.Route;
-import belt.core.scale.Autoscale;
-import belt.core.schedule.Schedule;
 import belt.http.server.Exchange;
+import belt.model.route.Acme;
+import belt.model.route.Route;
+import belt.model.scale.Autoscale;
+import belt.model.schedule.Schedule;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

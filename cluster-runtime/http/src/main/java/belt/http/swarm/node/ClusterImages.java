@@ -1,9 +1,9 @@
 package belt.http.swarm.node;
 
 import belt.core.Secret;
-import belt.core.image.ClusterImage;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
+import belt.model.image.ClusterImage;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package belt.http.swarm.service;
 
 import belt.core.Secret;
-import belt.core.scale.Autoscale;
 import belt.http.check.ServiceCheck;
 import belt.http.dto.Fields;
 import belt.http.dto.OlderClient;
@@ -23,6 +22,7 @@ import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.backup.BackupSettings;
+import belt.model.scale.Autoscale;
 import belt.store.View;
 import java.io.IOException;
 import java.util.ArrayList;

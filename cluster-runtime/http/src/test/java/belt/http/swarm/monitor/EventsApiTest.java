@@ -2,7 +2,6 @@ package belt.http.swarm.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.core.group.GroupLabels;
 import belt.http.relay.Engine;
 import belt.http.server.ApiServer;
 import belt.http.server.ClientRights;
@@ -16,6 +15,7 @@ import belt.model.Node;
 import belt.model.NodeSpec;
 import belt.model.NodeState;
 import belt.model.NodeStatus;
+import belt.model.group.GroupLabels;
 import belt.store.Action;
 import belt.store.Change;
 import java.nio.file.Path;

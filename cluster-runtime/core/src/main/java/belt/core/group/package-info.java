@@ -1,5 +1,0 @@
-/// What nodes and operators alike know of groups that heal and scale.
-@NullMarked
-package belt.core.group;
-
-import org.jspecify.annotations.NullMarked;

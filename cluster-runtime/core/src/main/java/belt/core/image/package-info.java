@@ -1,5 +1,0 @@
-/// The names of the images that the cluster keeps itself, for nodes and operators alike.
-@NullMarked
-package belt.core.image;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Routes from host names to services, as the labels that `belt` writes and the cluster reads.
-@NullMarked
-package belt.core.route;
-
-import org.jspecify.annotations.NullMarked;

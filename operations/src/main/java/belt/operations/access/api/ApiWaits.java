@@ -1,0 +1,62 @@
+package belt.operations.access.api;
+
+import belt.client.link.Patience;
+import belt.core.Deadline;
+import belt.operations.workspace.invocation.Invocation;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+/// How long a command waits for nodes that are there but silent, and what it says meanwhile. Thread-safe.
+final class ApiWaits {
+    /// A machine that accepts no connection in this time is off, or cut off.
+    static final Duration CONNECT = Duration.ofSeconds(5);
+
+    /// For a node that the command can do without: one that hangs must not hide the others.
+    static final Duration STANDSTILL = Duration.ofMinutes(1);
+
+    /// A shorter `--timeout` is meant for the cluster's work, not for one answer.
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final Duration BETWEEN_MESSAGES = Duration.ofSeconds(30);
+
+    private final Invocation invocation;
+    private final Map<String, Deadline> said = new ConcurrentHashMap<>();
+
+    ApiWaits(Invocation invocation) {
+        this.invocation = invocation;
+    }
+
+    /// @param needed whether the command depends on this node
+    /// @param wanted whether anybody still waits for the answer
+    Patience of(String node, boolean needed, BooleanSupplier wanted) {
+        return new Patience(
+                CONNECT, silence -> wanted.getAsBoolean() && goesOn(node, needed, silence));
+    }
+
+    private boolean goesOn(String node, boolean needed, Duration silence) {
+        if (silence.compareTo(MIN_TIMEOUT) < 0) {
+            return true;
+        }
+        // an interrupted command still has to put things back
+        boolean brief = !needed || invocation.interrupts().requested();
+        if (silence.compareTo(invocation.limits().timeout()) >= 0
+                || (brief && silence.compareTo(STANDSTILL) >= 0)) {
+            return false;
+        }
+        Deadline quiet = said.get(node);
+        if (quiet == null || quiet.passed()) {
+            said.put(node, Deadline.in(BETWEEN_MESSAGES));
+            invocation
+                    .out()
+                    .say(
+                            "waiting for "
+                                    + node
+                                    + ": it is up, but has not answered for "
+                                    + silence.toSeconds()
+                                    + " s");
+        }
+        return true;
+    }
+}

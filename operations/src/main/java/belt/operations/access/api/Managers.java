@@ -1,0 +1,244 @@
+package belt.operations.access.api;
+
+import belt.client.NodeSummary;
+import belt.core.NaturalOrder;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.state.ClusterState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/// The cluster's managers, for operations that stop or remove their machines: more than half of all managers must
+/// answer, or the cluster has no quorum.
+///
+/// @param nodes all nodes; empty if no manager answers, an empty list if there is no cluster yet
+/// @param members if no manager answers: the machines that may be in the cluster
+/// @param workers those of them that say themselves that they are workers
+public record Managers(
+        Optional<List<NodeSummary>> nodes, Set<String> members, Set<String> workers) {
+    /// No managers.
+    public static final Managers NONE = of(List.of());
+
+    public Managers {
+        members = Set.copyOf(members);
+        workers = Set.copyOf(workers);
+    }
+
+    /// As a manager has listed them.
+    public static Managers of(List<NodeSummary> nodes) {
+        return new Managers(Optional.of(nodes), Set.of(), Set.of());
+    }
+
+    /// Queries nodes until one can tell.
+    public static Managers of(ClusterContext context) throws InterruptedException {
+        return of(context, context.cluster());
+    }
+
+    /// The same.
+    public static Managers of(Invocation invocation, ClusterState cluster)
+            throws InterruptedException {
+        return new ManagerSearch(invocation, cluster).run(true);
+    }
+
+    /// Queries only the active node and a few others: enough for a hint, not for a guard.
+    public static Managers ofSome(Invocation invocation, ClusterState cluster)
+            throws InterruptedException {
+        return new ManagerSearch(invocation, cluster).run(false);
+    }
+
+    /// Whether a machine is a manager, or a member of a cluster whose managers are unknown.
+    boolean includes(String machine) {
+        return members.contains(machine) || manager(machine).isPresent();
+    }
+
+    /// Those of these machines that may be managers, although none could confirm it.
+    public List<String> suspected(Collection<String> machines) {
+        return machines.stream()
+                .filter(each -> members.contains(each) && !workers.contains(each))
+                .sorted(NaturalOrder.INSTANCE)
+                .toList();
+    }
+
+    /// The warning that it is unknown what the cluster is without these machines. Managers that are slow or electing look like dead ones.
+    public Optional<String> doubtAbout(Collection<String> machines) {
+        List<String> suspected = suspected(machines);
+        return suspected.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "cannot find out whether the cluster has a quorum without "
+                                + Risks.named(suspected)
+                                + " (the managers do not answer, or have no leader)");
+    }
+
+    /// The order in which machines are stopped without losing the quorum: workers together, managers sequentially, the
+    /// leader last; all sequentially if the managers are unknown.
+    public <T> List<List<T>> inTurn(Collection<T> those, Function<T, String> name) {
+        var together = new ArrayList<T>();
+        var managers = new ArrayList<T>();
+        those.forEach(each -> (includes(name.apply(each)) ? managers : together).add(each));
+        managers.sort(
+                Comparator.comparing(
+                        each -> manager(name.apply(each)).map(NodeSummary::leader).orElse(false)));
+        var groups = new ArrayList<List<T>>();
+        if (!together.isEmpty()) {
+            groups.add(List.copyOf(together));
+        }
+        managers.forEach(each -> groups.add(List.of(each)));
+        return groups;
+    }
+
+    /// Those of these machines that, each by itself, leave too few answering managers.
+    public List<String> vital(Collection<String> machines) {
+        return machines.stream().filter(each -> isLostWithout(Set.of(each))).toList();
+    }
+
+    /// The warning about stopping these machines together; empty if enough managers are known to be left.
+    public Optional<String> lossWithout(Set<String> machines) {
+        if (!isLostWithout(machines)) {
+            return doubtAbout(machines);
+        }
+        long answering = answeringWithout(machines);
+        String who =
+                answering == 0
+                        ? "no manager answers"
+                        : "only "
+                                + answering
+                                + " of "
+                                + count()
+                                + (answering == 1 ? " managers answers" : " managers answer");
+        return Optional.of(
+                "without "
+                        + named(machines)
+                        + " "
+                        + who
+                        + ", and the cluster can decide nothing any more");
+    }
+
+    private String named(Set<String> machines) {
+        List<String> gone =
+                all().stream()
+                        .map(NodeSummary::hostname)
+                        .filter(machines::contains)
+                        .sorted()
+                        .toList();
+        return gone.size() > 3 ? gone.size() + " managers" : String.join(", ", gone);
+    }
+
+    /// The question about machines that are stopped sequentially.
+    ///
+    /// @param vital as {@link #vital}
+    public static String whileDown(List<String> vital) {
+        return "while "
+                + String.join(" or ", vital)
+                + " is down, too few managers answer for the cluster to decide anything; continue?";
+    }
+
+    /// The name of the leader, if there is a cluster and it is known.
+    public Optional<String> findLeader() {
+        return all().stream().filter(NodeSummary::leader).map(NodeSummary::hostname).findFirst();
+    }
+
+    /// How many managers there are, as far as is known.
+    public int count() {
+        return all().size();
+    }
+
+    /// The warning about these machines leaving the cluster, managers being demoted first; empty if managers are left
+    /// and enough of those answer.
+    public Optional<String> lossAfter(Set<String> leaving) {
+        List<NodeSummary> left =
+                all().stream().filter(node -> !leaving.contains(node.hostname())).toList();
+        if (left.size() == count()) {
+            return doubtAbout(leaving);
+        }
+        if (left.isEmpty()) {
+            return Optional.of("no manager is left, and the cluster's data goes with the last one");
+        }
+        long answering = left.stream().filter(Managers::answers).count();
+        return answering * 2 > left.size()
+                ? Optional.empty()
+                : Optional.of(
+                        "only "
+                                + answering
+                                + " of the "
+                                + left.size()
+                                + " managers that are left "
+                                + (answering == 1 ? "answers" : "answer")
+                                + ", and the cluster can decide nothing any more");
+    }
+
+    /// How many failures of managers the cluster survives now, and while these machines are down. Empty if that is the
+    /// same.
+    public Optional<String> toleranceWithout(Set<String> machines) {
+        return tolerance(answeringWithout(machines), count());
+    }
+
+    /// The same for machines that cease to be managers.
+    public Optional<String> toleranceAfter(Set<String> leaving) {
+        return tolerance(
+                answeringWithout(leaving),
+                all().stream().filter(node -> !leaving.contains(node.hostname())).count());
+    }
+
+    private Optional<String> tolerance(long answering, long members) {
+        long now = answeringWithout(Set.of()) - (count() / 2 + 1);
+        long then = answering - (members / 2 + 1);
+        return now == then || then < 0
+                ? Optional.empty()
+                : Optional.of(
+                        "tolerance %d → %d: %s"
+                                .formatted(
+                                        now,
+                                        then,
+                                        then == 0
+                                                ? "the next failure of a manager stops all changes"
+                                                : "so many managers may fail"));
+    }
+
+    /// The managers that do not answer the others.
+    public List<String> silent() {
+        return all().stream()
+                .filter(node -> !answers(node))
+                .map(NodeSummary::hostname)
+                .sorted(NaturalOrder.INSTANCE)
+                .toList();
+    }
+
+    /// Those of these machines that are nodes.
+    public List<NodeSummary> nodesOf(Set<String> machines) {
+        return nodes.orElse(List.of()).stream()
+                .filter(node -> machines.contains(node.hostname()))
+                .toList();
+    }
+
+    private boolean isLostWithout(Set<String> machines) {
+        boolean any = all().stream().anyMatch(node -> machines.contains(node.hostname()));
+        return any && answeringWithout(machines) * 2 <= all().size();
+    }
+
+    private long answeringWithout(Set<String> machines) {
+        return all().stream()
+                .filter(Managers::answers)
+                .filter(node -> !machines.contains(node.hostname()))
+                .count();
+    }
+
+    private List<NodeSummary> all() {
+        return nodes.orElse(List.of()).stream().filter(NodeSummary::manager).toList();
+    }
+
+    private Optional<NodeSummary> manager(String machine) {
+        return MachineNodes.find(all(), machine);
+    }
+
+    private static boolean answers(NodeSummary node) {
+        NodeSummary.Standing standing = node.standing();
+        return standing != null && standing.reachability().equals("reachable");
+    }
+}

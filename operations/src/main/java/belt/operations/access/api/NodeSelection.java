@@ -1,0 +1,212 @@
+package belt.operations.access.api;
+
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.operations.machines.machine.MachineOperations;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.NodeFacts;
+import belt.operations.workspace.state.Selector;
+import belt.operations.workspace.state.StateProblem;
+import belt.provider.Machine;
+import belt.provider.MachineState;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Chooses machines of a cluster by the operator's words. The cluster is queried only where a word needs it:
+/// `@managers`, `@workers`, and labels, which a node may have beside those of its machine.
+public final class NodeSelection {
+    private static final int ASKED = 16;
+
+    private NodeSelection() {}
+
+    /// Among the machines on record of the cluster in use.
+    ///
+    /// @throws BeltException.NotFound if a name does not exist or nothing is left
+    /// @throws BeltException.Unreachable if a role is requested and no manager answers
+    public static List<Machine> of(Invocation invocation, List<String> words)
+            throws InterruptedException {
+        ClusterState cluster = invocation.cluster();
+        Selector selector = Selector.of(words, invocation.limits().names());
+        if (!words.isEmpty() && selector.namesOnly()) {
+            return cluster.inventory().require(selector.names());
+        }
+        List<Machine> all =
+                selector.asksForStates()
+                        ? MachineOperations.shown(ClusterContext.of(invocation, cluster)).machines()
+                        : cluster.inventory().machines();
+        return selector.select(all, facts(invocation, cluster, selector));
+    }
+
+    /// The same; without words all machines that were made nodes.
+    public static List<Machine> orAllNodes(Invocation invocation, List<String> words)
+            throws InterruptedException {
+        if (!words.isEmpty()) {
+            return of(invocation, words);
+        }
+        List<Machine> nodes = Nodes.all(invocation.cluster());
+        if (nodes.isEmpty()) {
+            throw new BeltException.NotFound(
+                            StateProblem.NO_MATCH,
+                            "no machine of " + invocation.cluster().name() + " is a node yet")
+                    .withRemedy("belt ls");
+        }
+        return nodes;
+    }
+
+    /// The only machine that a word selects.
+    ///
+    /// @throws BeltException.InvalidInput if there are several
+    public static Machine one(Invocation invocation, String word) throws InterruptedException {
+        List<Machine> machines = of(invocation, List.of(word));
+        if (machines.size() != 1) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE,
+                    "'" + word + "' names " + machines.size() + " machines, not one");
+        }
+        return machines.getFirst();
+    }
+
+    /// Among these machines of a cluster.
+    public static List<Machine> among(
+            Invocation invocation, ClusterState cluster, List<String> words, List<Machine> all)
+            throws InterruptedException {
+        Selector selector = Selector.of(words, invocation.limits().names());
+        return selector.select(all, facts(invocation, cluster, selector));
+    }
+
+    private static NodeFacts facts(Invocation invocation, ClusterState cluster, Selector selector)
+            throws InterruptedException {
+        if (selector.asksForRoles() || selector.asksForLabels() || selector.asksForStates()) {
+            Optional<List<NodeSummary>> nodes = nodes(invocation, cluster);
+            if (nodes.isEmpty() && selector.asksForRoles()) {
+                throw new BeltException.Unreachable(
+                                SwarmProblem.NOBODY_ANSWERS,
+                                "no manager of "
+                                        + cluster.name()
+                                        + " answers to say which nodes are managers")
+                        .withRemedy("belt ls");
+            }
+            if (nodes.isEmpty()) {
+                requireOwnLabels(cluster, selector);
+            }
+            return facts(cluster, nodes.orElse(List.of()));
+        }
+        return facts(cluster, List.of());
+    }
+
+    /// Without the nodes' labels `@all,!keep=yes` would select the very machines that it is to spare.
+    private static void requireOwnLabels(ClusterState cluster, Selector selector) {
+        List<Machine> nodes = Nodes.all(cluster);
+        for (String key : selector.excludingLabels()) {
+            if (!nodes.isEmpty()
+                    && cluster.inventory().machines().stream()
+                            .noneMatch(each -> each.labels().containsKey(key))) {
+                throw new BeltException.Unreachable(
+                                SwarmProblem.NOBODY_ANSWERS,
+                                "no manager of "
+                                        + cluster.name()
+                                        + " answers to say which nodes have the label "
+                                        + key)
+                        .withRemedy("belt ls");
+            }
+        }
+    }
+
+    /// What the cluster knows about its nodes: their roles, and labels that their machines may not have.
+    ///
+    /// @return empty if no manager answers
+    public static Optional<NodeFacts> known(Invocation invocation, ClusterState cluster)
+            throws InterruptedException {
+        return nodes(invocation, cluster).map(nodes -> facts(cluster, nodes));
+    }
+
+    private static NodeFacts facts(ClusterState cluster, List<NodeSummary> nodes) {
+        var groups = new HashMap<String, Set<String>>();
+        var labels = new HashMap<String, Map<String, String>>();
+        cluster.lastFailed()
+                .forEach(name -> groups.put(name, new HashSet<>(Set.of("last-failed"))));
+        for (NodeSummary node : nodes) {
+            Set<String> own = groups.computeIfAbsent(node.hostname(), _ -> new HashSet<>());
+            own.add(node.manager() ? "managers" : "workers");
+            if (node.state().equals("down")) {
+                own.add("down");
+            }
+            labels.put(node.hostname(), node.spec().textMap("Labels"));
+        }
+        return new NodeFacts(groups, labels);
+    }
+
+    /// Among the nodes themselves, whether or not they are machines on record.
+    ///
+    /// @param all all nodes of the cluster
+    public static List<NodeSummary> nodes(
+            Invocation invocation,
+            ClusterState cluster,
+            List<String> words,
+            List<NodeSummary> all) {
+        var machines = new HashMap<String, Machine>();
+        cluster.inventory().machines().forEach(each -> machines.put(each.name(), each));
+        var byId = new LinkedHashMap<String, NodeSummary>();
+        all.forEach(node -> byId.put(node.id(), node));
+        List<Machine> asMachines =
+                all.stream().map(node -> asMachine(node, machines.get(node.hostname()))).toList();
+        return Selector.of(words, invocation.limits().names())
+                .select(asMachines, facts(cluster, all))
+                .stream()
+                .flatMap(machine -> Optional.ofNullable(byId.get(machine.id())).stream())
+                .toList();
+    }
+
+    /// @param machine of the same name; null if there is none on record
+    private static Machine asMachine(NodeSummary node, @Nullable Machine machine) {
+        if (machine == null) {
+            return Machine.named(node.hostname(), node.id(), "", "")
+                    .state(MachineState.ACTIVE)
+                    .build();
+        }
+        return Machine.named(node.hostname(), node.id(), machine.provider(), machine.cluster())
+                .region(machine.region())
+                .size(machine.size())
+                .labels(machine.labels())
+                .state(MachineState.ACTIVE)
+                .build();
+    }
+
+    /// Queries the active node and some others: a cluster of thousands that is down must not delay the operator.
+    private static Optional<List<NodeSummary>> nodes(Invocation invocation, ClusterState cluster)
+            throws InterruptedException {
+        String active = cluster.activeHost().orElse("");
+        List<Machine> machines =
+                cluster.inventory().machines().stream()
+                        .filter(machine -> !machine.addresses().isEmpty())
+                        .toList();
+        List<Machine> some =
+                Stream.concat(
+                                machines.stream().filter(each -> each.name().equals(active)),
+                                machines.stream().filter(each -> !each.name().equals(active)))
+                        .limit(ASKED)
+                        .toList();
+        try {
+            Apis apis = Apis.of(invocation, cluster);
+            for (Apis.Reached each : apis.answering(some)) {
+                if (each.manager()) {
+                    return Optional.of(each.client().nodes());
+                }
+            }
+        } catch (BeltException.Unreachable e) {
+            invocation.out().detail(String.valueOf(e.getMessage()));
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,72 @@
+package belt.operations.access.certificate;
+
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// One certificate of a cluster and what is wrong with it.
+///
+/// @param owner `operator`, or a machine's name
+/// @param kind what it is for
+/// @param certificate null if there is none
+/// @param problem empty if it is good
+/// @param silent whether nobody answered who could present it
+public record CertificateStatus(
+        String owner,
+        Kind kind,
+        @Nullable X509Certificate certificate,
+        String problem,
+        boolean silent) {
+    /// How long before its end a certificate is reported.
+    public static final Duration NOTICE = Duration.ofDays(30);
+
+    /// What a certificate is for.
+    public enum Kind {
+        /// Issues the others.
+        CA,
+        /// The operator presents it to nodes.
+        CLIENT,
+        /// A node's Docker API presents it.
+        SERVER
+    }
+
+    /// Judges a certificate by its dates alone.
+    static CertificateStatus of(
+            String owner, Kind kind, @Nullable X509Certificate certificate, Instant now) {
+        return new CertificateStatus(owner, kind, certificate, problem(certificate, now), false);
+    }
+
+    private static String problem(@Nullable X509Certificate certificate, Instant now) {
+        if (certificate == null) {
+            return "missing";
+        }
+        Instant end = certificate.getNotAfter().toInstant();
+        if (!now.isBefore(end)) {
+            return "expired";
+        }
+        if (now.isBefore(certificate.getNotBefore().toInstant())) {
+            return "not valid yet";
+        }
+        return now.isBefore(end.minus(NOTICE)) ? "" : "expires soon";
+    }
+
+    /// One that a node could not present.
+    static CertificateStatus silent(String owner, String why) {
+        return new CertificateStatus(owner, Kind.SERVER, null, why, true);
+    }
+
+    CertificateStatus withProblem(String text) {
+        return new CertificateStatus(owner, kind, certificate, text, silent);
+    }
+
+    public boolean good() {
+        return problem.isEmpty();
+    }
+
+    /// When it ends.
+    public Optional<Instant> end() {
+        return Optional.ofNullable(certificate).map(each -> each.getNotAfter().toInstant());
+    }
+}

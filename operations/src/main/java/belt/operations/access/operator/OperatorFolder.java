@@ -1,0 +1,73 @@
+package belt.operations.access.operator;
+
+import belt.operations.access.mirror.MirroredFolder;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterSites;
+import belt.operations.workspace.cluster.LentKeys;
+import belt.operations.workspace.cluster.TranslatedServers;
+import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.Workspace;
+import belt.provision.ssh.key.SshKeyPair;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// What another operator gets: a folder in which `belt` and docker clients work with the cluster. It holds a `.belt` with
+/// the cluster's machines and the operator's own keys, but not the cluster's SSH key or the CA.
+///
+/// @param context the cluster that it is for, in whose own folder it lies
+/// @param operator the operator's name
+record OperatorFolder(ClusterContext context, String operator) {
+    /// Writes it anew.
+    ///
+    /// @param certificates the content of `ca.pem`, `key.pem` and `cert.pem`
+    void write(Map<String, byte[]> certificates) {
+        ClusterState cluster = context.cluster();
+        Workspace workspace = emptied();
+        ClusterState copy = workspace.create(cluster.name(), cluster.config().driver(), Map.of());
+        copy.save(cluster.config());
+        for (String file : List.of("machines.jsonl", ClusterSites.MARK, TranslatedServers.FILE)) {
+            cluster.read(file).ifPresent(all -> copy.write(file, all));
+        }
+        certificates.forEach(
+                (file, text) -> copy.writeSecret(copy.certificates().resolve(file), text));
+        workspace.use(cluster.name());
+    }
+
+    /// The same with all that is needed to change machines.
+    void writeForAdmin(Map<String, byte[]> certificates, @Nullable SshKeyPair key) {
+        ClusterState copy =
+                MirroredFolder.of(context)
+                        .writePersonal(emptied(), certificates, context.environment().clock());
+        if (key != null) {
+            copy.writeSecret(
+                    copy.sshKey(), key.privateKey().reveal().getBytes(StandardCharsets.US_ASCII));
+            copy.write(LentKeys.SSH_PUBLIC_KEY, key.publicLine() + "\n");
+        }
+    }
+
+    /// Nothing of an earlier role stays. A folder with the disks of local machines is not removed, and then refused.
+    private Workspace emptied() {
+        ClusterState cluster = context.cluster();
+        cluster.makeSecretFolder(path());
+        var workspace = new Workspace(path().resolve(".belt"), cluster.access());
+        workspace
+                .findCurrent(Optional.of(cluster.name()))
+                .filter(old -> !Files.exists(old.folder().resolve(Workspace.DEFAULT_DRIVER)))
+                .ifPresent(ClusterState::remove);
+        return workspace;
+    }
+
+    Path path() {
+        return context.cluster().folder().resolve("operators").resolve(operator);
+    }
+
+    /// For `DOCKER_CERT_PATH`.
+    Path certificates() {
+        return path().resolve(".belt").resolve(context.cluster().name()).resolve("certs");
+    }
+}

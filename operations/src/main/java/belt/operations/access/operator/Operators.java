@@ -1,0 +1,302 @@
+package belt.operations.access.operator;
+
+import belt.client.ClientProblem;
+import belt.client.ClusterClient;
+import belt.client.OperatorSummary;
+import belt.core.BeltException;
+import belt.core.CoreProblem;
+import belt.core.Nearest;
+import belt.core.Outcome;
+import belt.core.Words;
+import belt.operations.access.api.ApiChanges;
+import belt.operations.access.api.Apis;
+import belt.operations.access.mirror.ClusterLock;
+import belt.operations.access.ssh.AdminKeys;
+import belt.operations.access.ssh.KeyDelivery;
+import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterKeys;
+import belt.operations.workspace.cluster.StoppedMachines;
+import belt.operations.workspace.invocation.RequestProblem;
+import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.state.ClusterState;
+import belt.pki.CertificateRejected;
+import belt.pki.Operator;
+import belt.pki.OperatorCa;
+import belt.pki.OperatorRole;
+import belt.pki.Pem;
+import belt.provider.Machine;
+import belt.provision.ssh.key.SshKeyPair;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The operators of a cluster: makes their certificates here, and tells the cluster of them, so
+/// that they can be listed and revoked.
+public final class Operators {
+    private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._@-]{0,62}";
+
+    private final ClusterContext context;
+    private final ClusterState cluster;
+    private final ClusterClient manager;
+    private final ApiChanges changes;
+    private final InstantSource clock;
+
+    private Operators(ClusterContext context, Apis apis, ClusterClient manager) {
+        this.context = context;
+        this.cluster = context.cluster();
+        this.manager = manager;
+        this.changes = apis.changes(manager);
+        this.clock = context.environment().clock();
+    }
+
+    /// @throws BeltException.Unreachable if no manager answers
+    public static Operators of(ClusterContext context) throws InterruptedException {
+        Apis apis = Apis.of(context);
+        return new Operators(context, apis, apis.manager().client());
+    }
+
+    /// What a new operator needs.
+    ///
+    /// @param folder for `belt`
+    /// @param certificates for `DOCKER_CERT_PATH`
+    public record Made(Path folder, Path certificates) {}
+
+    /// @throws BeltException.InvalidInput if an operator cannot have this name
+    public static void checkName(String name) {
+        if (!name.matches(NAME)) {
+            throw new BeltException.InvalidInput(
+                            RequestProblem.BAD_VALUE, "'" + name + "' is no name for an operator")
+                    .withDetail("it may have letters, digits and . _ @ -, up to 63 characters");
+        }
+    }
+
+    /// Makes a certificate, and for an admin an SSH key that the machines let in. The operator's earlier ones stay valid.
+    public Made create(Operator operator, Duration validity) throws InterruptedException {
+        checkName(operator.name());
+        var folder = new OperatorFolder(context, operator.name());
+        if (operator.role() != OperatorRole.ADMIN) {
+            folder.write(issue(operator, validity).files());
+            return new Made(folder.path(), folder.certificates());
+        }
+        Issued issued;
+        SshKeyPair key = SshKeyPair.generate(operator.name());
+        try (ClusterLock lock = ClusterLock.takeToPlan(context, "operator create")) {
+            issued = issue(operator, validity);
+            cluster.markShared();
+            var keys = new AdminKeys(cluster);
+            keys.add(
+                    AdminKeys.Key.of(
+                            serial(issued.certificate()),
+                            operator.name(),
+                            issued.certificate().getNotAfter().toInstant(),
+                            key.publicLine()));
+            lock.keysDelivered();
+            Map<String, BeltException> failed =
+                    new KeyDelivery(context)
+                            .deliver(running(keys.lacking(cluster.inventory().machines())));
+            if (!failed.isEmpty()) {
+                context.out()
+                        .warn(
+                                Risks.named(List.copyOf(failed.keySet()))
+                                        + ": the SSH key of "
+                                        + operator.name()
+                                        + " is not there ("
+                                        + failed.values().iterator().next().getMessage()
+                                        + "); the cluster's key is borrowed instead");
+            }
+        }
+        folder.writeForAdmin(
+                issued.files(), key); // once the mirror has all that the folder begins with
+        return new Made(folder.path(), folder.certificates());
+    }
+
+    private static List<Machine> running(List<Machine> machines) {
+        return machines.stream()
+                .filter(each -> !StoppedMachines.isRecorded(each) && !each.addresses().isEmpty())
+                .toList();
+    }
+
+    /// @param files the content of `ca.pem`, `key.pem` and `cert.pem`
+    private record Issued(X509Certificate certificate, Map<String, byte[]> files) {}
+
+    private Issued issue(Operator operator, Duration validity) {
+        OperatorCa ca = ClusterKeys.of(context).operatorCa();
+        var pair = OperatorCa.newKeyPair();
+        var issued = ca.client(pair.getPublic(), operator, validity);
+        add(
+                issued.chain().getFirst(),
+                operator); // first: what the cluster does not know cannot be revoked
+        Map<String, byte[]> files = new LinkedHashMap<>();
+        files.put("ca.pem", ascii(ca.rootPem()));
+        files.put("key.pem", ascii(Pem.of(pair.getPrivate()).reveal()));
+        files.put("cert.pem", ascii(issued.pem()));
+        return new Issued(issued.chain().getFirst(), files);
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private void add(X509Certificate certificate, Operator operator) {
+        changes.addOperator(
+                new OperatorSummary(
+                        serial(certificate),
+                        operator.name(),
+                        operator.role().toString(),
+                        clock.instant(),
+                        certificate.getNotAfter().toInstant(),
+                        null));
+    }
+
+    private static String serial(X509Certificate certificate) {
+        BigInteger number = certificate.getSerialNumber();
+        return number.toString(16);
+    }
+
+    /// An operator's certificates that can still be used.
+    ///
+    /// @throws BeltException.NotFound if the cluster never knew one
+    public List<OperatorSummary> valid(String name) {
+        List<OperatorSummary> all = manager.operators();
+        List<OperatorSummary> own = all.stream().filter(each -> each.name().equals(name)).toList();
+        if (own.isEmpty()) {
+            var problem =
+                    new BeltException.NotFound(
+                            ClientProblem.NOT_FOUND, "there is no operator named '" + name + "'");
+            String hint = Nearest.hint(name, all.stream().map(OperatorSummary::name).toList());
+            throw (hint.isEmpty() ? problem : problem.withDetail(hint))
+                    .withRemedy("belt operator ls");
+        }
+        Instant now = clock.instant();
+        return own.stream().filter(each -> each.state(now).equals("valid")).toList();
+    }
+
+    /// Whether machines may still let in an SSH key whose certificate was revoked.
+    public boolean hasKeysLeft() {
+        var keys = new AdminKeys(cluster);
+        Set<String> revoked = revoked();
+        return keys.all().stream().anyMatch(key -> revoked.contains(key.serial()))
+                || !keys.outdated(cluster.inventory().machines()).isEmpty();
+    }
+
+    private Set<String> revoked() {
+        return manager.operators().stream()
+                .filter(each -> each.revoked() != null)
+                .map(OperatorSummary::serial)
+                .collect(Collectors.toSet());
+    }
+
+    /// Revokes certificates, and takes the SSH keys of all revoked ones from the machines.
+    ///
+    /// @throws BeltException.PartlyFailed naming the machines that still have such a key
+    public void revoke(List<OperatorSummary> certificates) throws InterruptedException {
+        revokeSerials(certificates.stream().map(OperatorSummary::serial).toList());
+    }
+
+    /// Certificates come first, since the lease may have to be waited for; but this folder's own is needed until the end.
+    private void revokeSerials(List<String> serials) throws InterruptedException {
+        String own =
+                cluster.read("certs/cert.pem")
+                        .map(text -> serial(Pem.certificates(text).getFirst()))
+                        .orElse("");
+        serials.stream().filter(serial -> !serial.equals(own)).forEach(changes::revokeOperator);
+        try {
+            if (cluster.isShared()) {
+                takeKeys(serials);
+            }
+        } finally {
+            serials.stream().filter(own::equals).forEach(changes::revokeOperator);
+        }
+    }
+
+    private void takeKeys(List<String> serials) throws InterruptedException {
+        var keys = new AdminKeys(cluster);
+        var ended = new HashSet<>(revoked());
+        ended.addAll(serials);
+        if (keys.all().stream().noneMatch(key -> ended.contains(key.serial()))
+                && keys.outdated(cluster.inventory().machines()).isEmpty()) {
+            return;
+        }
+        try (ClusterLock lock = ClusterLock.takeToPlan(context, "operator revoke")) {
+            keys.remove(ended);
+            lock.keysDelivered();
+            Map<String, BeltException> failed =
+                    new KeyDelivery(context)
+                            .deliver(running(keys.outdated(cluster.inventory().machines())));
+            var byReason = new LinkedHashMap<String, List<String>>();
+            List<Machine> left = keys.outdated(cluster.inventory().machines());
+            for (Machine machine : left) {
+                BeltException why = failed.get(machine.name());
+                byReason.computeIfAbsent(
+                                why == null
+                                        ? "stopped; the key is taken from it by the command that starts it"
+                                        : OutcomeSummary.reason(
+                                                new Outcome.Failed<>(machine.name(), why)),
+                                _ -> new ArrayList<>())
+                        .add(machine.name());
+            }
+            if (!left.isEmpty()) {
+                throw new BeltException.PartlyFailed(
+                                CoreProblem.NODES_FAILED,
+                                "the certificate is revoked, but its SSH key is still on "
+                                        + Words.count(left.size(), "machine"),
+                                byReason)
+                        .withDetail(
+                                "the same command tries again, as does every command that changes machines");
+            }
+        }
+    }
+
+    /// A certificate from its file.
+    ///
+    /// @throws BeltException.InvalidInput if it is not an operator's of this cluster
+    public X509Certificate read(Path file) {
+        try {
+            X509Certificate certificate = Pem.certificates(Files.readString(file)).getFirst();
+            certificate.verify(ClusterKeys.of(context).operatorCa().root().getPublicKey());
+            Operator.of(certificate);
+            return certificate;
+        } catch (IOException | GeneralSecurityException e) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE,
+                    file + " is no operator's certificate of " + cluster.name(),
+                    e);
+        }
+    }
+
+    /// Revokes a certificate that the cluster need not know yet, such as belt's own. If that is this folder's own, it gets
+    /// a new one.
+    ///
+    /// @param user the name in a new one
+    public void revoke(X509Certificate certificate, String user) throws InterruptedException {
+        try {
+            add(certificate, Operator.of(certificate));
+        } catch (CertificateRejected e) {
+            throw new BeltException.Bug("a certificate that was read is not an operator's", e);
+        }
+        revokeSerials(List.of(serial(certificate)));
+        boolean own =
+                cluster.read("certs/cert.pem")
+                        .map(text -> Pem.certificates(text).getFirst())
+                        .filter(certificate::equals)
+                        .isPresent();
+        if (own && !cluster.isPersonal()) {
+            new ClusterKeys(cluster, clock).renewClientCertificate(user);
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package belt.operations.access.ssh;
+
+import belt.client.ClusterClient;
+import belt.client.link.Link;
+import belt.client.link.Route;
+import belt.core.BeltException;
+import belt.core.Deadline;
+import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.cluster.TranslatedServers;
+import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.state.ClusterState;
+import belt.provider.Machine;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/// The ways through SSH to APIs that the operator does not reach directly: to the port of a server behind a router, and to
+/// the socket of a node without a certificate. They end when this is closed. Thread-safe.
+public final class ApiRoutes implements AutoCloseable {
+    private static final int SSH_PORT = 22;
+    private static final int KNOCK_MILLIS = 1000;
+
+    /// A server that let nobody in may be rebooting.
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
+
+    private final Invocation invocation;
+    private final ClusterState cluster;
+    private final Map<String, Optional<PortTunnel>> byMachine = new ConcurrentHashMap<>();
+    private final Map<String, Deadline> failed = new ConcurrentHashMap<>();
+    private final Queue<PortTunnel> opened = new ConcurrentLinkedQueue<>();
+    private final Map<String, NodeSocket> sockets = new ConcurrentHashMap<>();
+
+    public ApiRoutes(Invocation invocation, ClusterState cluster) {
+        this.invocation = invocation;
+        this.cluster = cluster;
+    }
+
+    /// Where to connect to an API.
+    public record Place(String host, int port) {}
+
+    /// The near end of a tunnel to a machine's API; empty if its own address is to be used.
+    public Optional<Place> through(Machine machine) {
+        if (new TranslatedServers(cluster).find(machine).isEmpty()
+                || Nodes.apiPort(invocation) != ClusterClient.PORT) {
+            return Optional.empty();
+        }
+        Optional<PortTunnel> tunnel = byMachine.getOrDefault(machine.name(), Optional.empty());
+        boolean lost = tunnel.isPresent() && !tunnel.get().session().isConnected();
+        Deadline retry = failed.get(machine.name());
+        if (lost || !byMachine.containsKey(machine.name()) || (retry != null && retry.passed())) {
+            failed.remove(machine.name());
+            tunnel = answersDirectly(machine) ? Optional.empty() : open(machine);
+            tunnel.ifPresent(opened::add);
+            byMachine.put(machine.name(), tunnel);
+        }
+        return tunnel.map(each -> new Place(PortTunnel.HOST, each.port()));
+    }
+
+    /// A router that forwards another port to a server's sshd may forward the API's to another server.
+    private static boolean answersDirectly(Machine machine) {
+        if (machine.ssh().port() != SSH_PORT) {
+            return false;
+        }
+        try (var socket = new Socket()) {
+            socket.connect(
+                    new InetSocketAddress(ClusterSsh.target(machine).host(), ClusterClient.PORT),
+                    KNOCK_MILLIS);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private Optional<PortTunnel> open(Machine machine) {
+        try {
+            return Optional.of(
+                    PortTunnel.open(
+                            new ClusterSsh(invocation, cluster),
+                            machine,
+                            PortTunnel.HOST,
+                            ClusterClient.PORT));
+        } catch (BeltException e) {
+            failed.put(machine.name(), Deadline.in(RETRY_INTERVAL));
+            invocation.out().detail(machine.name() + ": no API through SSH: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return Optional.empty();
+    }
+
+    /// Whether a machine's socket takes the place of its port, if that refuses connections.
+    public boolean hasSocket(Machine machine) {
+        return Nodes.lacksCertificate(cluster, machine)
+                && Nodes.apiPort(invocation) == ClusterClient.PORT;
+    }
+
+    /// For a machine with {@link #hasSocket}. Its port comes first: somebody else may have given it a certificate.
+    public Link portOrSocket(Machine machine, Route.Direct port) throws IOException {
+        try {
+            return port.open();
+        } catch (ConnectException refused) {
+            try {
+                return socket(machine).connect(machine);
+            } catch (BeltException e) {
+                throw noWay(machine, e, refused);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw refused;
+            }
+        }
+    }
+
+    /// A connection to a machine's socket, whatever its port does.
+    public Link socketOf(Machine machine) throws IOException {
+        try {
+            return socket(machine).connect(machine);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while logging in to " + machine.name());
+        }
+    }
+
+    /// A Unix socket on this host that leads to that of a machine with {@link #hasSocket}.
+    public Path socketFile(Machine machine) throws InterruptedException {
+        try {
+            return socket(machine).file(machine);
+        } catch (BeltException e) {
+            throw noWay(machine, e, e);
+        }
+    }
+
+    private NodeSocket socket(Machine machine) {
+        return sockets.computeIfAbsent(
+                machine.name(),
+                _ -> new NodeSocket(invocation, new ClusterSsh(invocation, cluster)));
+    }
+
+    private static BeltException noWay(Machine machine, BeltException ssh, Exception cause) {
+        return new BeltException.Unreachable(
+                        ssh.code(),
+                        machine.name()
+                                + " has no certificate for its API, which does not answer through SSH either: "
+                                + ssh.getMessage(),
+                        cause)
+                .withRemedy("belt repair " + machine.name());
+    }
+
+    @Override
+    public void close() {
+        opened.forEach(PortTunnel::close);
+        sockets.values().forEach(NodeSocket::close);
+    }
+}

@@ -1,0 +1,130 @@
+package belt.operations.access.ssh;
+
+import belt.core.BeltException;
+import belt.core.Outcome;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterKeys;
+import belt.provider.Machine;
+import belt.provision.ssh.RemoteCommand;
+import belt.provision.ssh.SshSession;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/// Brings the `authorized_keys` of machines in line with the {@link AdminKeys}. Only lines with belt's mark are touched. The caller holds
+/// the cluster's lock.
+public record KeyDelivery(ClusterContext context) {
+    /// Reads the new lines from its input. `$1` is the mark. The file is replaced by a rename, so a full disk locks nobody out.
+    private static final String SCRIPT =
+            """
+            set -eu
+            umask 077
+            mkdir -p "$HOME/.ssh"
+            touch "$HOME/.ssh/authorized_keys"
+            file=$(readlink -f "$HOME/.ssh/authorized_keys")
+            trap 'rm -f "$file.belt"' EXIT
+            grep -v -F -e "$1" "$file" >"$file.belt" || [ $? = 1 ]
+            cat >>"$file.belt"
+            sync "$file.belt" 2>/dev/null || true
+            mv -f "$file.belt" "$file"
+            ! command -v restorecon >/dev/null || restorecon "$file" || true
+            """;
+
+    /// Gives machines the present keys and takes the others from them.
+    ///
+    /// @return the machines on which that failed, with the reason
+    public Map<String, BeltException> deliver(List<Machine> machines) throws InterruptedException {
+        var failed = new LinkedHashMap<String, BeltException>();
+        if (machines.isEmpty()) {
+            return failed;
+        }
+        var keys = new AdminKeys(context.cluster());
+        Set<Machine> hadSome = Set.copyOf(keys.outdated(machines));
+        keys.changing(machines);
+        Set<String> entered = ConcurrentHashMap.newKeySet();
+        String admins = lines(keys.all());
+        // an own server was taken up with one operator's key; with this one the others get in
+        String common =
+                admins.isEmpty() || machines.stream().noneMatch(OwnServers::isOne)
+                        ? ""
+                        : clusterLine();
+        List<Outcome<Machine>> outcomes =
+                new SshFanout(context, new ClusterSsh(context).client(machines), 0)
+                        .run(
+                                machines,
+                                (machine, session) -> {
+                                    entered.add(machine.name());
+                                    write(session, admins, OwnServers.isOne(machine) ? common : "");
+                                    return machine;
+                                },
+                                _ -> false,
+                                _ -> {})
+                        .outcomes();
+        var done = new ArrayList<Machine>();
+        for (Outcome<Machine> outcome : outcomes) {
+            switch (outcome) {
+                case Outcome.Done<Machine>(_, var machine) -> done.add(machine);
+                case Outcome.Failed<Machine>(var name, var problem) -> failed.put(name, problem);
+            }
+        }
+        keys.changed(done);
+        keys.untouched(
+                machines.stream()
+                        .filter(each -> !entered.contains(each.name()) && !hadSome.contains(each))
+                        .toList());
+        return failed;
+    }
+
+    /// Takes all of belt's keys from a server that leaves the cluster.
+    public void clear(SshSession session) throws InterruptedException {
+        if (context.cluster().read(AdminKeys.KEYS).isPresent()) {
+            run(session, mark("belt-admin"), "");
+            run(session, mark("belt-cluster"), "");
+        }
+    }
+
+    /// The cluster's key stays when the last admin goes: it may be the owner's only way in.
+    private void write(SshSession session, String admins, String common)
+            throws InterruptedException {
+        if (!common.isEmpty()) {
+            run(session, mark("belt-cluster"), common);
+        }
+        run(session, mark("belt-admin"), admins);
+    }
+
+    private static void run(SshSession session, String mark, String lines)
+            throws InterruptedException {
+        session.require(
+                "write authorized_keys",
+                RemoteCommand.of(List.of("sh", "-c", SCRIPT, "sh", mark))
+                        .reading(new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    private String lines(List<AdminKeys.Key> keys) {
+        return keys.stream()
+                .map(each ->
+                        "expiry-time=\""
+                                + each.lastDay()
+                                + "\" "
+                                + each.key()
+                                + mark("belt-admin")
+                                + each.operator()
+                                + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private String clusterLine() {
+        String[] words = ClusterKeys.of(context).sshPublicKey().split(" ", -1);
+        return words[0] + " " + words[1] + mark("belt-cluster") + "\n";
+    }
+
+    private String mark(String kind) {
+        return " " + kind + ":" + context.cluster().name() + ":";
+    }
+}

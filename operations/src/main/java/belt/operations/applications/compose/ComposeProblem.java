@@ -1,0 +1,28 @@
+package belt.operations.applications.compose;
+
+import belt.core.ProblemCode;
+
+/// What can be wrong with a compose file beside its form.
+public enum ComposeProblem implements ProblemCode {
+    UNSUPPORTED("compose.unsupported-key", "Write it as the second line of the message says"),
+    VARIABLE("compose.variable", "Set the variable in your environment or in the file .env"),
+    UNDEFINED("compose.undefined-name", "Define the name in the section that the message names");
+
+    private final String id;
+    private final String fix;
+
+    ComposeProblem(String id, String fix) {
+        this.id = id;
+        this.fix = fix;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public String fix() {
+        return fix;
+    }
+}

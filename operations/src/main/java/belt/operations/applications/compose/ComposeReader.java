@@ -1,0 +1,204 @@
+package belt.operations.applications.compose;
+
+import belt.client.JsonObject;
+import belt.core.BeltException;
+import belt.core.FileFailure;
+import belt.core.TextFile;
+import belt.core.yaml.YamlProblem;
+import belt.operations.workspace.file.Compose;
+import belt.operations.workspace.file.FileProblem;
+import belt.operations.workspace.file.OperatorFile;
+import belt.operations.workspace.invocation.Environment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Reads compose files: versions 2 to 3.13 and those without a version. Every error names file, line and column.
+///
+/// Docker's two tools do not agree on all files. So they are read twice: as `docker stack deploy` does, which counts, and as `docker
+/// compose` does, to tell the operator where that is something else.
+public final class ComposeReader {
+    private final List<String> files;
+    private final List<Path> variableFiles;
+    private final Path base;
+    private final Environment environment;
+
+    /// Standard input can be read only once.
+    private final Map<String, String> texts = new LinkedHashMap<>();
+
+    ComposeReader(
+            List<String> files, List<Path> variableFiles, Path base, Environment environment) {
+        this.files = files;
+        this.variableFiles = variableFiles;
+        this.base = base;
+        this.environment = environment;
+    }
+
+    /// Reads files, each laid over those before it.
+    ///
+    /// @param files as the operator wrote them; `-` is standard input
+    /// @param base what they are relative to
+    /// @throws BeltException.InvalidInput if one cannot be read, or says something that cannot be
+    public static Compose read(List<String> files, Path base, Environment environment) {
+        return read(files, List.of(), base, environment);
+    }
+
+    /// As above.
+    ///
+    /// @param variables files that take the place of `.env`, the last of which wins
+    public static Compose read(
+            List<String> files, List<Path> variables, Path base, Environment environment) {
+        var reader = new ComposeReader(files, variables, base, environment);
+        Compose stack;
+        try {
+            stack = reader.as(Tool.STACK);
+        } catch (BeltException.InvalidInput e) {
+            return reader.findAsCompose().orElseThrow(() -> e);
+        }
+        List<String> differing =
+                reader.findAsCompose()
+                        .map(other -> Disagreement.between(stack.content(), other.content()))
+                        .orElse(List.of());
+        if (differing.isEmpty()) {
+            return stack;
+        }
+        String notice =
+                "docker compose would read this differently: " + String.join(", ", differing);
+        return new Compose(
+                stack.content(),
+                stack.places(),
+                Stream.concat(stack.notices().stream(), Stream.of(notice)).toList());
+    }
+
+    private Optional<Compose> findAsCompose() {
+        try {
+            return Optional.of(as(Tool.COMPOSE));
+        } catch (BeltException.InvalidInput _) {
+            return Optional.empty();
+        }
+    }
+
+    Compose as(Tool tool) {
+        Path first = base.resolve(files.getFirst()).toAbsolutePath().normalize();
+        Path folder = files.getFirst().equals("-") ? base : first.resolveSibling("");
+        var findings = Findings.none();
+        var outside =
+                new Variables(
+                        tool, findings, name -> Optional.ofNullable(environment.env().get(name)));
+        Project project =
+                new Project(tool, folder, outside, findings).within(folder, variableFiles);
+        var layers = new ArrayList<Layer>();
+        for (String file : files) {
+            layers.addAll(
+                    new LayerReader().read(project, file, texts.computeIfAbsent(file, this::text)));
+        }
+        return finished(project, new Merging(project).layers(layers));
+    }
+
+    private String text(String file) {
+        if (!file.equals("-")) {
+            return OperatorFile.text(base.resolve(file));
+        }
+        try {
+            return TextFile.decode("-", environment.in().readAllBytes());
+        } catch (IOException e) {
+            throw new BeltException.InvalidInput(
+                    FileProblem.UNREADABLE,
+                    "standard input cannot be read: " + FileFailure.reason(e),
+                    e);
+        }
+    }
+
+    private Compose finished(Project project, Map<String, Object> merged) {
+        Findings findings = project.findings();
+        var content = JsonObject.of(Sections.checked(merged, findings));
+        var compose = new Compose(content, findings.places(), List.of());
+        Map<String, JsonObject> services = compose.section("services");
+        if (services.isEmpty()) {
+            throw new BeltException.InvalidInput(
+                            YamlProblem.MISSING_KEY,
+                            String.join(", ", files) + ": no services are there")
+                    .withDetail("write services: and below it the application's parts by name");
+        }
+        services.entrySet()
+                .removeIf(each ->
+                        LayerReader.mayBeTemplate(each.getKey()) && !each.getValue().has("image"));
+        List<String> left = withoutProfiles(project.variables(), services);
+        var unawaited = new ArrayList<String>();
+        services.forEach((name, service) -> ImpliedJob.ifScheduled(compose.place(name), service));
+        DependsOn.settle(services, unawaited);
+        var kept = new LinkedHashMap<String, Object>();
+        services.forEach((name, service) -> {
+            References.check(compose, name, service, findings.unset());
+            if (service.text("restart").equals("no")) {
+                findings.ignored().add("restart: no");
+                service.remove("restart");
+            }
+            kept.put(name, service.remove("profiles").members());
+        });
+        content.put(kept, "services");
+        var notices = new ArrayList<String>();
+        say(notices, "a stack does without ", findings.ignored());
+        if (findings.ignored().contains("build")) {
+            notices.add(
+                    "a service that names an image is pulled; to have it built, write pull_policy: build");
+        }
+        say(notices, "left out, since no profile of theirs is in COMPOSE_PROFILES: ", left);
+        say(notices, "not set, and empty in the file: ", findings.unset());
+        notices.addAll(unawaited);
+        open(services, notices);
+        say(notices, "docker stack deploy would read this differently: ", findings.unlikeStack());
+        return new Compose(content, findings.places(), notices);
+    }
+
+    private static void say(List<String> notices, String what, Collection<String> names) {
+        if (!names.isEmpty()) {
+            notices.add(what + String.join(", ", names));
+        }
+    }
+
+    /// Removes services whose profiles were not requested.
+    private static List<String> withoutProfiles(
+            Variables variables, Map<String, JsonObject> services) {
+        Set<String> asked =
+                Set.copyOf(
+                        List.of(
+                                variables
+                                        .find("COMPOSE_PROFILES")
+                                        .orElse("")
+                                        .strip()
+                                        .split("\\s*,\\s*", -1)));
+        var left = new ArrayList<String>();
+        services.forEach((name, service) -> {
+            List<String> profiles = service.texts("profiles");
+            boolean wanted = asked.contains("*") || profiles.stream().anyMatch(asked::contains);
+            if (!profiles.isEmpty() && !wanted) {
+                left.add(name);
+            }
+        });
+        left.forEach(services::remove);
+        return left;
+    }
+
+    /// Warns about ports on one address only: the cluster publishes them on all.
+    private static void open(Map<String, JsonObject> services, List<String> notices) {
+        services.forEach((name, service) ->
+                service.objects("ports").stream()
+                        .filter(port -> port.has(PortShape.ADDRESS))
+                        .filter(port -> !port.text(PortShape.ADDRESS).equals("0.0.0.0"))
+                        .forEach(port ->
+                                notices.add(
+                                        name
+                                                + " answers on every address of every node, not only on "
+                                                + port.text(PortShape.ADDRESS)
+                                                + ", at port "
+                                                + port.number("published"))));
+    }
+}

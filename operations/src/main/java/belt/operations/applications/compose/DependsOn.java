@@ -1,0 +1,97 @@
+package belt.operations.applications.compose;
+
+import belt.client.JsonObject;
+import belt.core.yaml.YamlNode;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/// The key `depends_on`. Its long form names a `condition` for each service. What cannot be waited for is left out with a notice,
+/// since `docker stack deploy` takes such files.
+final class DependsOn {
+    static final String KEY = "depends_on";
+
+    private static final String STARTED = "service_started";
+    private static final String COMPLETED = "service_completed_successfully";
+
+    private static final Shape ENTRY =
+            Shape.keys(
+                    Map.of(
+                            "condition", Shape.oneOf(STARTED, "service_healthy", COMPLETED),
+                            "required", Shape.FLAG,
+                            "restart", Shape.IGNORED));
+
+    private final Map<String, JsonObject> services;
+    private final List<String> notices;
+    private final Set<String> checked = new HashSet<>();
+
+    private DependsOn(Map<String, JsonObject> services, List<String> notices) {
+        this.services = services;
+        this.notices = notices;
+    }
+
+    static Object read(YamlNode part) {
+        if (part.isMapping()) {
+            return Shape.named(ENTRY).read(part);
+        }
+        var all = new LinkedHashMap<String, Object>();
+        part.elements().forEach(each -> all.put(ScalarText.of(each), Map.of("condition", STARTED)));
+        return all;
+    }
+
+    /// Leaves only what can be waited for, and makes jobs of the services that are to complete.
+    ///
+    /// @param services are changed
+    static void settle(Map<String, JsonObject> services, List<String> notices) {
+        var settling = new DependsOn(services, notices);
+        services.keySet().forEach(name -> settling.settle(name, new HashSet<>()));
+    }
+
+    /// @param waiting the services that wait for this one
+    private void settle(String name, Set<String> waiting) {
+        JsonObject service = Objects.requireNonNull(services.get(name));
+        if (!checked.add(name) || !service.has(KEY)) {
+            return;
+        }
+        waiting.add(name);
+        var kept = JsonObject.empty();
+        for (String other : service.object(KEY).members().keySet()) {
+            JsonObject entry = service.object(KEY, other);
+            JsonObject needed = services.get(other);
+            boolean optional = entry.has("required") && !entry.flag("required");
+            if (needed == null) {
+                if (!optional) {
+                    notices.add(
+                            name
+                                    + " does not wait for "
+                                    + other
+                                    + ", which is not among the services");
+                }
+            } else if (waiting.contains(other)) {
+                notices.add(
+                        name + " does not wait for " + other + ": their depends_on form a circle");
+            } else {
+                kept.put(entry.put(condition(name, other, entry, needed), "condition"), other);
+                settle(other, waiting);
+            }
+        }
+        waiting.remove(name);
+        service.remove(KEY);
+        if (!kept.members().isEmpty()) {
+            service.put(kept, KEY);
+        }
+    }
+
+    private String condition(String name, String other, JsonObject entry, JsonObject needed) {
+        String condition = entry.has("condition") ? entry.text("condition") : STARTED;
+        if (condition.equals(COMPLETED) && !ImpliedJob.make(needed)) {
+            notices.add(
+                    name + " waits only for the start of " + other + ", whose mode is not a job's");
+            return STARTED;
+        }
+        return condition;
+    }
+}

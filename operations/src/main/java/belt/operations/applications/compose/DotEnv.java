@@ -1,0 +1,126 @@
+package belt.operations.applications.compose;
+
+import belt.core.BeltException;
+import belt.core.yaml.YamlProblem;
+import belt.operations.workspace.file.OperatorFile;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Files such as `.env`, as `docker compose` reads them: `NAME=value` or `NAME: value`, `export` allowed, quotes around a value
+/// taken away. A quoted value may have several lines. In single quotes everything is text; else variables are filled in. Behind a
+/// value without quotes ` #` begins a comment.
+final class DotEnv {
+    private static final Pattern NOTHING = Pattern.compile("(?:[\\s\\u00a0\\u0085]++|#[^\\n]*+)*+");
+    private static final Pattern NAME =
+            Pattern.compile(
+                    "(?:export\\s++)?([\\p{L}\\p{N}_.\\[\\]-]++)[ \\t\\r]*+(?:([=:])[ \\t\\r\\u00a0]*+|\\n|\\z)");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(0[0-3][0-7]{2}|[abfnrtv$\\\\])");
+
+    private final Path file;
+    private final String text;
+    private final Map<String, String> read = new LinkedHashMap<>();
+    private final Variables variables;
+    private int at;
+
+    private DotEnv(Path file, Variables known, Map<String, ? extends @Nullable Object> earlier) {
+        this.file = file;
+        this.text = OperatorFile.text(file);
+        this.variables =
+                known.orElse(name ->
+                                Optional.ofNullable(read.get(name))
+                                        .or(() -> Optional.ofNullable((String) earlier.get(name))))
+                        .inFile();
+    }
+
+    /// @param known what wins over the file's own variables where its values name them; a name alone takes its value from there
+    /// @param earlier the variables of files before it, which lose against its own
+    /// @throws BeltException.InvalidInput with the line of a mistake, but never its text, which may hold a secret
+    static Map<String, String> read(
+            Path file, Variables known, Map<String, ? extends @Nullable Object> earlier) {
+        var reader = new DotEnv(file, known, earlier);
+        while (reader.next(NOTHING).isPresent() && reader.at < reader.text.length()) {
+            MatchResult name = reader.next(NAME).orElseThrow(() -> reader.wrong("no NAME=value"));
+            (name.group(2) == null
+                            ? known.find(name.group(1))
+                                    .or(() ->
+                                            Optional.ofNullable(
+                                                    (String) earlier.get(name.group(1))))
+                            : Optional.of(reader.value()))
+                    .ifPresent(value -> reader.read.put(name.group(1), value));
+        }
+        return reader.read;
+    }
+
+    private Optional<MatchResult> next(Pattern pattern) {
+        Matcher matcher = pattern.matcher(text).region(at, text.length());
+        if (!matcher.lookingAt()) {
+            return Optional.empty();
+        }
+        at = matcher.end();
+        return Optional.of(matcher);
+    }
+
+    private String value() {
+        if (text.startsWith("'", at)) {
+            return quoted('\'');
+        }
+        if (text.startsWith("\"", at)) {
+            return fill(ESCAPE.matcher(quoted('"')).replaceAll(DotEnv::unescaped));
+        }
+        int end = text.indexOf('\n', at);
+        String line = text.substring(at, end < 0 ? text.length() : end);
+        at += line.length();
+        int comment = line.indexOf(" #");
+        return fill((comment < 0 ? line : line.substring(0, comment)).stripTrailing());
+    }
+
+    /// Only a backslash in front of the quote itself is taken away.
+    private String quoted(char quote) {
+        var value = new StringBuilder();
+        for (int i = at + 1; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c == quote) {
+                at = i + 1;
+                return value.toString();
+            }
+            if (c == '\\' && i + 1 < text.length()) {
+                c = text.charAt(++i);
+                value.append(c == quote ? "" : "\\");
+            }
+            value.append(c);
+        }
+        throw wrong("the quote is never closed");
+    }
+
+    private static String unescaped(MatchResult escape) {
+        String code = escape.group(1);
+        return Matcher.quoteReplacement(
+                switch (code.charAt(0)) {
+                    case '$' -> "$$";
+                    case '0' -> Character.toString(Integer.parseInt(code, 8));
+                    default ->
+                            Character.toString(
+                                    "\007\b\f\n\r\t\013\\".charAt("abfnrtv\\".indexOf(code)));
+                });
+    }
+
+    private String fill(String value) {
+        try {
+            return variables.fill(value);
+        } catch (IllegalArgumentException e) {
+            throw wrong(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private BeltException wrong(String what) {
+        long line = 1 + text.chars().limit(at).filter(c -> c == '\n').count();
+        return new BeltException.InvalidInput(
+                YamlProblem.BAD_VALUE, file + ":" + line + ": " + what);
+    }
+}

@@ -1,0 +1,59 @@
+package belt.operations.applications.compose;
+
+import belt.core.BeltException;
+import belt.core.FileFailure;
+import belt.core.TextFile;
+import belt.operations.workspace.invocation.RequestProblem;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A file with a variable a line, as docker's `--env-file` reads it: `#` begins a comment, quotes are part of the value, a name
+/// alone takes the operator's own value.
+public final class EnvFile {
+    private EnvFile() {}
+
+    /// @return `KEY=VALUE` or `KEY` for each
+    /// @throws BeltException.InvalidInput if the file cannot be read, or has a line that is none of these
+    public static List<String> read(Path file) {
+        String text;
+        try {
+            text = TextFile.read(file);
+        } catch (IOException e) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE,
+                    "the --env-file " + file + " cannot be read: " + FileFailure.reason(e),
+                    e);
+        }
+        var variables = new ArrayList<String>();
+        int number = 0;
+        for (String line : text.lines().toList()) {
+            number++;
+            String variable = line.stripLeading();
+            if (variable.isEmpty() || variable.startsWith("#")) {
+                continue;
+            }
+            String key = variable.replaceFirst("(?s)=.*", "");
+            if (key.isEmpty() || key.chars().anyMatch(Character::isWhitespace)) {
+                // the line may hold a secret, and a name does not
+                throw new BeltException.InvalidInput(
+                                RequestProblem.BAD_VALUE,
+                                file
+                                        + ":"
+                                        + number
+                                        + ": "
+                                        + (key.isEmpty()
+                                                ? "no name stands before the ="
+                                                : variable.contains("=")
+                                                        ? "there is a blank in the name '"
+                                                                + key
+                                                                + "'"
+                                                        : "there is no ="))
+                        .withDetail("a line is KEY=VALUE, or KEY for your own value of it");
+            }
+            variables.add(variable);
+        }
+        return variables;
+    }
+}

@@ -1,0 +1,116 @@
+package belt.operations.applications.compose;
+
+import belt.core.yaml.YamlNode;
+import belt.model.scale.Autoscale;
+import belt.model.schedule.Cron;
+import belt.model.schedule.Schedule;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// What may stand below `x-belt`: the things for which compose has no word. Docker's tools pass over the key.
+final class ExtensionKeys {
+    static final String KEY = "x-belt";
+
+    private static final Shape CRON =
+            part ->
+                    part.read(text -> {
+                        Cron.parse(text);
+                        return text;
+                    });
+
+    private static final Shape SCHEDULE =
+            Shape.keys(
+                    Map.of(
+                            "cron", CRON,
+                            "timezone", part -> part.read(text -> Schedule.zone(text).getId()),
+                            "overlap",
+                                    part ->
+                                            part.read(
+                                                    text -> Schedule.Overlap.parse(text).word())));
+
+    /// The values depend on each other and on the service, and are checked with it.
+    private static final Shape AUTOSCALE =
+            Shape.keys(
+                    Autoscale.KEYS.stream()
+                            .collect(
+                                    Collectors.toMap(
+                                            key -> key, _ -> part -> part.read(text -> text))));
+
+    static final Shape SERVICE =
+            Shape.keys(
+                    Map.of(
+                            "autoscale",
+                            ExtensionKeys::autoscale,
+                            "schedule",
+                            ExtensionKeys::schedule,
+                            "routes",
+                            RouteKeys.ROUTES,
+                            "acme",
+                            RouteKeys.ACME));
+
+    private static final Shape BACKUP =
+            Shape.keys(
+                    Map.of(
+                            "repository",
+                            part -> part.read(ExtensionKeys::repository),
+                            "password",
+                            Shape.TEXT,
+                            "credentials",
+                            Shape.TEXT,
+                            "before",
+                            Shape.TEXT,
+                            "before_timeout",
+                            Shape.DURATION,
+                            "pause",
+                            Shape.FLAG,
+                            "max_pause",
+                            Shape.DURATION,
+                            "timeout",
+                            Shape.DURATION,
+                            "keep",
+                            Shape.COUNT,
+                            "schedule",
+                            ExtensionKeys::schedule));
+
+    static final Shape VOLUME =
+            Shape.keys(
+                    Map.of(
+                            "claim",
+                            Shape.FLAG,
+                            "overlap",
+                            Shape.FLAG,
+                            "backup",
+                            ExtensionKeys::backup));
+
+    private ExtensionKeys() {}
+
+    private static Object autoscale(YamlNode part) {
+        Object autoscale = AUTOSCALE.read(part);
+        part.require(part.entries(List.of()), "max");
+        return autoscale;
+    }
+
+    private static Object backup(YamlNode part) {
+        Object backup = BACKUP.read(part);
+        List.of("repository", "password")
+                .forEach(key -> part.require(part.entries(List.of()), key));
+        return backup;
+    }
+
+    private static String repository(String text) {
+        if (!text.matches("/.+|[a-z0-9]+:.+")) {
+            throw new IllegalArgumentException(
+                    "neither a folder of the nodes nor a repository of restic, as in s3:https://HOST/BUCKET");
+        }
+        return text;
+    }
+
+    private static Object schedule(YamlNode part) {
+        if (!part.isMapping()) {
+            return Map.of("cron", CRON.read(part));
+        }
+        part.require(part.entries(List.of()), "cron");
+        return SCHEDULE.read(part);
+    }
+}

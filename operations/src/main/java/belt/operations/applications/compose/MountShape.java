@@ -1,0 +1,136 @@
+package belt.operations.applications.compose;
+
+import belt.core.yaml.YamlNode;
+import belt.core.yaml.YamlProblem;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/// What a service mounts: `/data`, `data:/data`, `./site:/srv:ro`, or keys and values. The result is the long form; where a
+/// folder of the node is meant its `type` is `bind`.
+final class MountShape {
+    private static final Set<String> PROPAGATION =
+            Set.of("private", "rprivate", "shared", "rshared", "slave", "rslave");
+
+    /// Options that only other programs or systems support.
+    private static final Set<String> WITHOUT_MEANING =
+            Set.of("z", "Z", "U", "cached", "delegated", "consistent", "copy");
+
+    private static final Shape LONG =
+            Shape.keys(
+                    Map.of(
+                            "type",
+                            Shape.oneOf("volume", "bind", "tmpfs", "npipe", "cluster", "image"),
+                            "source",
+                            Shape.TEXT,
+                            "target",
+                            part -> part.read(MountShape::absolute),
+                            "read_only",
+                            Shape.FLAG,
+                            "consistency",
+                            Shape.TEXT,
+                            "bind",
+                            Shape.keys(
+                                    Map.of(
+                                            "propagation",
+                                            Shape.oneOf(PROPAGATION.toArray(String[]::new)),
+                                            "create_host_path",
+                                            Shape.IGNORED,
+                                            "selinux",
+                                            Shape.IGNORED,
+                                            "recursive",
+                                            Shape.IGNORED)),
+                            "volume",
+                            Shape.keys(
+                                    Map.of(
+                                            "nocopy",
+                                            Shape.FLAG,
+                                            "subpath",
+                                            Shape.TEXT,
+                                            "labels",
+                                            Shape.IGNORED)),
+                            "tmpfs",
+                            Shape.keys(Map.of("size", Shape.SIZE, "mode", Shape.IGNORED)),
+                            "image",
+                            Shape.keys(Map.of("subpath", Shape.TEXT))));
+
+    private MountShape() {}
+
+    static Object read(YamlNode part) {
+        if (!part.isMapping()) {
+            return part.read(MountShape::shortForm);
+        }
+        Map<?, ?> mount = (Map<?, ?>) LONG.read(part);
+        String type = String.valueOf(mount.get("type"));
+        if (!mount.containsKey("type") || !mount.containsKey("target")) {
+            String missing = mount.containsKey("type") ? "target" : "type";
+            throw part.bad(YamlProblem.MISSING_KEY, "the key " + missing + " is missing");
+        }
+        boolean source = !String.valueOf(mount.get("source")).isEmpty();
+        boolean named = mount.containsKey("source") && source;
+        if (named == type.equals("tmpfs") && !type.equals("volume")) {
+            throw part.bad(
+                    YamlProblem.BAD_VALUE,
+                    "a mount of the type " + type + (named ? " has no source" : " needs a source"));
+        }
+        for (String other : Set.of("bind", "volume", "tmpfs", "image")) {
+            if (mount.containsKey(other) && !other.equals(type)) {
+                throw part.bad(
+                        YamlProblem.BAD_VALUE,
+                        "the key " + other + " does not go with the type " + type);
+            }
+        }
+        return mount;
+    }
+
+    private static Object shortForm(String text) {
+        String[] parts = text.split(":", -1);
+        if (parts.length > 3) {
+            throw new IllegalArgumentException("which has too many colons: SOURCE:TARGET:OPTIONS");
+        }
+        for (String part : parts) {
+            if (part.isEmpty()) {
+                throw new IllegalArgumentException("which has nothing on one side of a colon");
+            }
+        }
+        var mount = new LinkedHashMap<String, Object>();
+        String source = parts.length == 1 ? "" : parts[0];
+        mount.put("type", isPath(source) ? "bind" : "volume");
+        if (!source.isEmpty()) {
+            mount.put("source", source);
+        }
+        mount.put("target", absolute(parts[parts.length == 1 ? 0 : 1]));
+        if (parts.length == 3) {
+            for (String option : parts[2].split(",")) {
+                add(option, mount);
+            }
+        }
+        return mount;
+    }
+
+    static String absolute(String target) {
+        if (!target.startsWith("/")) {
+            throw new IllegalArgumentException(
+                    "where '" + target + "' is no place in the container: it begins with /");
+        }
+        return target;
+    }
+
+    private static boolean isPath(String source) {
+        return !source.isEmpty() && "./~".indexOf(source.charAt(0)) >= 0;
+    }
+
+    private static void add(String option, Map<String, Object> mount) {
+        if (option.equals("ro")) {
+            mount.put("read_only", true);
+        } else if (option.equals("rw")) {
+            mount.remove("read_only");
+        } else if (option.equals("nocopy")) {
+            mount.put("volume", Map.of("nocopy", true));
+        } else if (PROPAGATION.contains(option)) {
+            mount.put("bind", Map.of("propagation", option));
+        } else if (!WITHOUT_MEANING.contains(option)) {
+            throw new IllegalArgumentException("whose option '" + option + "' is unknown");
+        }
+    }
+}

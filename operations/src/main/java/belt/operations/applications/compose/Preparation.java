@@ -1,0 +1,166 @@
+package belt.operations.applications.compose;
+
+import belt.core.BeltException;
+import belt.core.yaml.YamlNode;
+import belt.core.yaml.YamlNode.Mapping;
+import belt.core.yaml.YamlNode.Pair;
+import belt.core.yaml.YamlNode.Scalar;
+import belt.core.yaml.YamlNode.Sequence;
+import belt.core.yaml.YamlProblem;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Expands a document: follows merge keys (`<<`) and fills variables into values. Every part keeps its place in the
+/// file.
+final class Preparation {
+    private static final String RESET = "!reset";
+    private static final Set<String> CLEARING = Set.of(RESET, "!override");
+
+    /// `docker compose` reads them as switches, and writes those in small letters.
+    private static final Set<String> SWITCHES = Set.of("True", "TRUE", "False", "FALSE");
+
+    /// It reads these as points in time, and writes them in Go's way, which is imitated for dates alone.
+    private static final Pattern TIME =
+            Pattern.compile("\\d{4}-\\d\\d?-\\d\\d?([Tt ]\\d\\d?:\\d\\d?:\\d.*)?");
+
+    private final Project project;
+
+    /// What an anchor names is prepared once, however many aliases there are.
+    private final IdentityHashMap<YamlNode, YamlNode> done = new IdentityHashMap<>();
+
+    Preparation(Project project) {
+        this.project = project;
+    }
+
+    /// The document without its extensions (`x-…`), whose content counts where it is referenced.
+    YamlNode document(YamlNode root) {
+        if (!(root instanceof Mapping mapping)) {
+            return root;
+        }
+        List<Pair> kept =
+                mapping.pairs().stream().filter(pair -> !pair.name().startsWith("x-")).toList();
+        return of(new Mapping(mapping.place(), mapping.key(), kept));
+    }
+
+    /// The keys of a prepared document that are tagged `!reset` or `!override`, and so cancel what files before it say.
+    static List<List<String>> cleared(YamlNode node) {
+        var paths = new ArrayList<List<String>>();
+        if (node instanceof Mapping mapping) {
+            for (Pair pair : mapping.pairs()) {
+                List<List<String>> below =
+                        CLEARING.contains(pair.tag()) ? List.of(List.of()) : cleared(pair.value());
+                below.forEach(path ->
+                        paths.add(Stream.concat(Stream.of(pair.name()), path.stream()).toList()));
+            }
+        }
+        return paths;
+    }
+
+    /// A prepared document without what is tagged `!reset`.
+    static YamlNode withoutReset(YamlNode node) {
+        return switch (node) {
+            case Mapping mapping ->
+                    new Mapping(
+                            mapping.place(),
+                            mapping.key(),
+                            mapping.pairs().stream()
+                                    .filter(pair -> !pair.tag().equals(RESET))
+                                    .map(pair -> new Pair(pair.key(), withoutReset(pair.value())))
+                                    .toList());
+            case Sequence list ->
+                    new Sequence(
+                            list.place(),
+                            list.key(),
+                            list.items().stream()
+                                    .filter(item ->
+                                            !(item instanceof Scalar scalar
+                                                    && scalar.tag().equals(RESET)))
+                                    .map(Preparation::withoutReset)
+                                    .toList());
+            case Scalar scalar -> scalar;
+        };
+    }
+
+    private YamlNode of(YamlNode node) {
+        YamlNode known = done.get(node);
+        if (known != null) {
+            return known;
+        }
+        YamlNode made =
+                switch (node) {
+                    case Scalar scalar -> scalar(scalar);
+                    case Sequence list ->
+                            new Sequence(
+                                    list.place(),
+                                    list.key(),
+                                    list.items().stream().map(this::of).toList());
+                    case Mapping mapping ->
+                            new Mapping(mapping.place(), mapping.key(), merged(mapping));
+                };
+        done.put(node, made);
+        return made;
+    }
+
+    private Pair pair(Pair pair) {
+        return new Pair(pair.key(), of(pair.value()), pair.tag());
+    }
+
+    /// The mapping's own keys, then those that it merges; of two the first.
+    private List<Pair> merged(Mapping mapping) {
+        var pairs = new ArrayList<Pair>();
+        var names = new HashSet<String>();
+        for (Pair pair : mapping.pairs()) {
+            if (!pair.merges()) {
+                names.add(pair.name());
+                pairs.add(pair(pair));
+            }
+        }
+        for (Pair pair : mapping.pairs()) {
+            if (pair.merges()) {
+                merge(of(pair.value()), names, pairs);
+            }
+        }
+        return pairs;
+    }
+
+    private static void merge(YamlNode source, Set<String> names, List<Pair> pairs) {
+        switch (source) {
+            case Mapping mapping ->
+                    mapping.pairs().stream()
+                            .filter(pair -> names.add(pair.name()))
+                            .forEach(pairs::add);
+            case Sequence list -> list.items().forEach(each -> merge(each, names, pairs));
+            case Scalar scalar ->
+                    throw scalar.bad(
+                            YamlProblem.BAD_VALUE, "<< merges keys and values, not a text");
+        }
+    }
+
+    /// Errors do not repeat the text itself: it may hold a password.
+    private Scalar scalar(Scalar scalar) {
+        if (project.tool() == Tool.COMPOSE && scalar.plain() && SWITCHES.contains(scalar.text())) {
+            return scalar.quoted(scalar.text().toLowerCase(Locale.ROOT));
+        }
+        if (project.tool() == Tool.COMPOSE
+                && scalar.plain()
+                && TIME.matcher(scalar.text()).matches()) {
+            return scalar.quoted(scalar.text() + " 00:00:00 +0000 UTC");
+        }
+        if (scalar.text().indexOf('$') < 0) {
+            return scalar;
+        }
+        try {
+            return scalar.quoted(project.variables().fill(scalar.text()));
+        } catch (BeltException.InvalidInput e) {
+            throw scalar.bad(e.code(), String.valueOf(e.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw scalar.bad(YamlProblem.BAD_VALUE, String.valueOf(e.getMessage()));
+        }
+    }
+}

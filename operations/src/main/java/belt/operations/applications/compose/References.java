@@ -1,0 +1,62 @@
+package belt.operations.applications.compose;
+
+import belt.client.JsonObject;
+import belt.core.BeltException;
+import belt.core.Nearest;
+import belt.operations.workspace.file.Compose;
+import java.util.Map;
+import java.util.Set;
+
+/// Checks that everything a service refers to is defined.
+final class References {
+    private References() {}
+
+    /// @param unset variables that the files use and that are not set
+    /// @throws BeltException.InvalidInput naming the place of the use, and the nearest name that is defined
+    static void check(Compose compose, String name, JsonObject service, Set<String> unset) {
+        BuildKeys.check(service);
+        if (service.text("image").isEmpty() && !service.has(BuildKeys.KEY)) {
+            throw ServiceReader.withoutImage(compose.place(name), name, unset);
+        }
+        for (String network : service.object("networks").members().keySet()) {
+            if (!network.equals("default")) {
+                require(compose, name, "networks", network);
+            }
+        }
+        for (JsonObject mount : service.objects("volumes")) {
+            String source = mount.text("source");
+            boolean group = source.startsWith("group:");
+            boolean named = mount.text("type").equals("volume") && !source.isEmpty();
+            if (named || mount.text("type").equals("cluster") && !group) {
+                require(compose, name, "volumes", source);
+            }
+        }
+        for (String section : java.util.List.of("secrets", "configs")) {
+            service.objects(section)
+                    .forEach(file -> require(compose, name, section, file.text("source")));
+        }
+        String credentials = service.text("credential_spec", "config");
+        if (!credentials.isEmpty()) {
+            require(compose, name, "configs", credentials);
+        }
+    }
+
+    private static void require(Compose compose, String service, String section, String name) {
+        Map<String, JsonObject> defined = compose.section(section);
+        if (defined.containsKey(name)) {
+            return;
+        }
+        String place =
+                compose.places()
+                        .getOrDefault(
+                                ServiceReader.path(service, section, name), compose.place(service));
+        String hint = Nearest.hint(name, defined.keySet());
+        throw new BeltException.InvalidInput(
+                        ComposeProblem.UNDEFINED,
+                        place + ": " + name + " is not defined below " + section)
+                .withDetail(
+                        hint.isEmpty()
+                                ? "write " + section + ": {" + name + ": …} at the file's left edge"
+                                : hint);
+    }
+}

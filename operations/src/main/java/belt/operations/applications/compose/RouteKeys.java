@@ -1,0 +1,67 @@
+package belt.operations.applications.compose;
+
+import belt.core.yaml.YamlNode;
+import belt.model.route.Acme;
+import belt.model.route.Route;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The keys `routes` and `acme` below a service's `x-belt`.
+final class RouteKeys {
+    private static final Shape HOST = part -> part.read(Route::host);
+
+    private static final Shape LONG_FORM =
+            Shape.keys(
+                    Map.of(
+                            "host",
+                            HOST,
+                            "path",
+                            part -> part.read(Route::path),
+                            "port",
+                            part -> part.read(text -> (long) Route.port(text)),
+                            "redirect",
+                            HOST,
+                            "https",
+                            Shape.FLAG,
+                            "certificate",
+                            Shape.TEXT,
+                            "key",
+                            Shape.TEXT));
+
+    static final Shape ROUTES = Shape.list(RouteKeys::route);
+
+    static final Shape ACME =
+            Shape.keys(
+                    Map.of(
+                            "directory",
+                            part -> part.read(Acme::directory),
+                            "email",
+                            part -> part.read(Acme::email),
+                            "root",
+                            Shape.TEXT));
+
+    private RouteKeys() {}
+
+    private static Object route(YamlNode part) {
+        if (!part.isMapping()) {
+            return part.read(RouteKeys::shortForm);
+        }
+        Object route = LONG_FORM.read(part);
+        part.require(part.entries(List.of()), "host");
+        return route;
+    }
+
+    /// `HOST[/PATH]`
+    private static Map<String, String> shortForm(String text) {
+        int slash = text.indexOf('/');
+        return slash < 0
+                ? Map.of("host", Route.host(text))
+                : new TreeMap<>(
+                        Map.of(
+                                "host",
+                                Route.host(text.substring(0, slash)),
+                                "path",
+                                Route.path(text.substring(slash))));
+    }
+}

@@ -1,0 +1,183 @@
+package belt.operations.applications.compose;
+
+import belt.core.BeltException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/// Fills variables into texts of a compose file: `$NAME`, `${NAME}`, `${NAME:-default}`, `${NAME-default}`,
+/// `${NAME:?message}`, `${NAME?message}`, `${NAME:+other}`, `${NAME+other}`. With a colon an empty value counts as
+/// none. `$$`, and a `$` without a name, is a dollar sign. The default may contain variables itself.
+final class Variables {
+    private static final String FORM = "write ${NAME}, or $$ for a dollar sign";
+
+    private static final int MAX_DEPTH = 100;
+
+    /// What follows a name and is misread by `docker stack deploy`, which fills no variable into a default, and looks for `:-` and `-`
+    /// anywhere.
+    private static final Pattern AMBIGUOUS = Pattern.compile("(?s).*\\$.*|[-?].*:-.*|:?\\?.*-.*");
+
+    private final Tool tool;
+    private final Findings findings;
+    private final Function<String, Optional<String>> values;
+
+    Variables(Tool tool, Findings findings, Function<String, Optional<String>> values) {
+        this.tool = tool;
+        this.findings = findings;
+        this.values = values;
+    }
+
+    Optional<String> find(String name) {
+        return values.apply(name);
+    }
+
+    /// These, and behind them others, which may change.
+    Variables orElse(Function<String, Optional<String>> others) {
+        return new Variables(tool, findings, name -> find(name).or(() -> others.apply(name)));
+    }
+
+    /// These, and behind them those of files such as `.env`, the last of which wins.
+    Variables withFiles(List<Path> files) {
+        var read = new HashMap<String, String>();
+        for (Path file : files) {
+            read.putAll(DotEnv.read(file, this, read));
+        }
+        return orElse(name -> {
+            if (read.containsKey(name)) {
+                findings.unlikeStack().add("variables from " + files.getLast().getFileName());
+            }
+            return Optional.ofNullable(read.get(name));
+        });
+    }
+
+    /// The same for the values of a file such as `.env`, which only `docker compose` reads.
+    Variables inFile() {
+        return new Variables(
+                Tool.COMPOSE,
+                new Findings(Map.of(), Set.of(), findings.unset(), new HashSet<>()),
+                values);
+    }
+
+    /// @throws BeltException.InvalidInput if a variable is missing that must be there
+    /// @throws IllegalArgumentException with what is wrong with the text
+    String fill(String text) {
+        int dollar = text.indexOf('$');
+        if (dollar < 0) {
+            return text;
+        }
+        var filled = new StringBuilder();
+        int at = 0;
+        while (dollar >= 0) {
+            filled.append(text, at, dollar);
+            char next = dollar + 1 < text.length() ? text.charAt(dollar + 1) : ' ';
+            if (next == '$') {
+                filled.append('$');
+                at = dollar + 2;
+            } else if (next == '{') {
+                int end = closing(text, dollar + 2);
+                filled.append(braced(text.substring(dollar + 2, end)));
+                at = end + 1;
+            } else {
+                int end = nameEnd(text, dollar + 1);
+                filled.append(end == dollar + 1 ? "$" : plain(text.substring(dollar + 1, end)));
+                at = end;
+            }
+            dollar = text.indexOf('$', at);
+        }
+        return filled.append(text, at, text.length()).toString();
+    }
+
+    private String plain(String name) {
+        String value = find(name).orElse(null);
+        if (value == null) {
+            findings.unset().add(name);
+            return "";
+        }
+        return value;
+    }
+
+    private String braced(String inside) {
+        int end = nameEnd(inside, 0);
+        String name = inside.substring(0, end);
+        if (name.isEmpty()) {
+            throw new IllegalArgumentException("a ${ has no name behind it: " + FORM);
+        }
+        if (end == inside.length()) {
+            return plain(name);
+        }
+        boolean colon = inside.charAt(end) == ':';
+        int sign = colon ? end + 1 : end;
+        String word = sign < inside.length() ? inside.substring(sign + 1) : "";
+        String value = find(name).orElse(null);
+        if (value == null
+                && name.equals("COMPOSE_PROJECT_NAME")) { // which docker compose would set itself
+            findings.unset().add(name);
+        }
+        if (AMBIGUOUS.matcher(inside.substring(end)).matches()) {
+            findings.unlikeStack().add("${" + name + "…}");
+        }
+        boolean there = value != null && !(colon && value.isEmpty());
+        return switch (sign < inside.length() ? inside.charAt(sign) : ' ') {
+            case '-' -> there ? String.valueOf(value) : fill(word);
+            case '+' -> there ? fill(word) : "";
+            case '?' -> {
+                if (!there) {
+                    throw new BeltException.InvalidInput(
+                            ComposeProblem.VARIABLE,
+                            "the variable "
+                                    + name
+                                    + (value == null ? " is not set" : " is empty")
+                                    + (word.isEmpty() ? "" : ": " + word));
+                }
+                yield String.valueOf(value);
+            }
+            default ->
+                    throw new IllegalArgumentException(
+                            "behind ${" + name + " stands neither } nor :- - :? ? :+ +");
+        };
+    }
+
+    /// Where the brace that was opened in front of this place closes. Braces of nested variables are skipped. `docker compose` skips
+    /// other pairs too, counts `{{` as one, and takes the last brace if they do not add up.
+    private int closing(String text, int from) {
+        boolean compose = tool == Tool.COMPOSE;
+        int depth = 1;
+        for (int at = from; at < text.length(); at++) {
+            if (text.charAt(at) == '}' && --depth == 0) {
+                return at;
+            }
+            if (text.startsWith(compose ? "{" : "${", at)) {
+                at++;
+                if (++depth > MAX_DEPTH) {
+                    throw new IllegalArgumentException(
+                            "variables are nested deeper than " + MAX_DEPTH + " levels");
+                }
+            }
+        }
+        if (compose && text.lastIndexOf('}') >= from) {
+            return text.lastIndexOf('}');
+        }
+        throw new IllegalArgumentException("a ${ is never closed");
+    }
+
+    private static int nameEnd(String text, int from) {
+        int end = from;
+        while (end < text.length() && isOfName(text.charAt(end), end > from)) {
+            end++;
+        }
+        return end;
+    }
+
+    private static boolean isOfName(char c, boolean inside) {
+        return c >= 'a' && c <= 'z'
+                || c >= 'A' && c <= 'Z'
+                || c == '_'
+                || inside && c >= '0' && c <= '9';
+    }
+}

@@ -1,0 +1,36 @@
+package belt.operations.applications.image;
+
+import belt.core.ProblemCode;
+
+/// Why an image does not get into the cluster.
+public enum ImageProblem implements ProblemCode {
+    SOURCE("image.source", "Mend the file or the name that the message shows"),
+    BUILD_FAILED("image.build-failed", "Mend the step that the message shows, and deploy again"),
+    NO_BUILDER(
+            "image.no-builder",
+            "Add a node of this architecture, or bring the image with belt image push"),
+    OLD_NODE("image.old-node", "Upgrade the nodes with belt upgrade"),
+    NOT_STORED(
+            "image.not-stored",
+            "Mend the cause that the message names, then run the command again"),
+    IN_USE("image.in-use", "Update or remove the services that use the image first"),
+    UNKNOWN("image.unknown", "List the cluster's images with belt image ls");
+
+    private final String id;
+    private final String fix;
+
+    ImageProblem(String id, String fix) {
+        this.id = id;
+        this.fix = fix;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public String fix() {
+        return fix;
+    }
+}

@@ -1,0 +1,227 @@
+package belt.operations.applications.monitor;
+
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.client.ServiceSummary;
+import belt.client.SharedFile;
+import belt.core.BeltException;
+import belt.core.Sha256;
+import belt.operations.applications.compose.ComposeReader;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackProblem;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.applications.stack.StackStep;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterKeys;
+import belt.operations.workspace.file.FileProblem;
+import belt.operations.workspace.invocation.Environment;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The stack `monitor`: Grafana with Prometheus or with InfluxDB and Telegraf, from compose files that ship with belt.
+/// Its certificate, which only reads, and its random passwords are made once and kept in the cluster's folder.
+public final class MonitorStack {
+    /// The stack's name.
+    public static final String NAME = "monitor";
+
+    /// Where the password of Grafana's user `admin` is kept, below the cluster's folder.
+    public static final String PASSWORD = "monitor/password";
+
+    /// What keeps the measurements.
+    public enum Database {
+        PROMETHEUS("examples/monitor/compose.yaml"),
+        INFLUXDB("examples/monitor-influxdb/compose.yaml");
+
+        private final String compose;
+
+        Database(String compose) {
+            this.compose = compose;
+        }
+    }
+
+    private static final String WRITE = ":8086/write?db=telegraf&u=belt_writer&p=";
+    private static final String WRITER = "monitor/influxdb-writer";
+    private static final String CERTIFICATE = "monitor/cert.pem";
+    private static final String KEY = "monitor/key.pem";
+    private static final int MANAGERS = 3;
+    private static final int PASSWORD_BYTES = 12;
+
+    private final ClusterContext clusterContext;
+    private final ClusterClient manager;
+
+    /// @param manager the API to ask
+    public MonitorStack(ClusterContext clusterContext, ClusterClient manager) {
+        this.clusterContext = clusterContext;
+        this.manager = manager;
+    }
+
+    /// What the compose file says for this cluster. Makes the password and the certificate if they are missing.
+    ///
+    /// @param node the name of the node to run on
+    /// @param port of Grafana on that node
+    public StackSpec spec(Database database, String node, int port) {
+        if (database == Database.INFLUXDB) {
+            manager.requireNode(node);
+        }
+        Path compose = clusterContext.environment().home().resolve(database.compose);
+        var values =
+                new LinkedHashMap<String, String>(
+                        database == Database.PROMETHEUS ? forPrometheus() : forInfluxDb());
+        values.put("BELT_MONITOR_PASSWORD", kept(PASSWORD, password()));
+        values.put("BELT_MONITOR_NODE", node);
+        values.put("BELT_MONITOR_PORT", Integer.toString(port));
+        values.put("BELT_MONITOR_DIGEST", digest(compose, values));
+        Environment environment = clusterContext.environment();
+        for (Map.Entry<String, String> each : values.entrySet()) {
+            environment = environment.with(each.getKey(), each.getValue());
+        }
+        return StackSpec.of(
+                NAME,
+                ComposeReader.read(
+                        List.of(compose.toString()), environment.directory(), environment),
+                environment);
+    }
+
+    /// The steps to that spec. What an earlier one had is removed at the end.
+    public StackPlan plan(StackSpec wanted) {
+        LiveStack live = LiveStack.of(manager);
+        StackPlan plan = StackPlan.of(wanted, live, StackPlan.Leftovers.PRUNE);
+        var steps = new ArrayList<>(plan.steps());
+        live.of(NAME)
+                .files()
+                .forEach((kind, files) -> {
+                    for (SharedFile file : files) {
+                        if (!wanted.files().getOrDefault(kind, Map.of()).containsKey(file.name())) {
+                            steps.add(new StackStep.RemoveFile(kind, file.id(), file.name()));
+                        }
+                    }
+                });
+        return new StackPlan(NAME, steps);
+    }
+
+    /// The steps that remove everything but the volumes.
+    ///
+    /// @throws BeltException.NotFound if nothing is there
+    public StackPlan removal() {
+        LiveStack own = LiveStack.of(manager).of(NAME);
+        if (own.isEmpty()) {
+            throw missing();
+        }
+        return StackPlan.removal(NAME, own);
+    }
+
+    /// The stack's services.
+    ///
+    /// @throws BeltException.NotFound if there are none
+    public List<ServiceSummary> services() {
+        List<ServiceSummary> own = LiveStack.of(manager).of(NAME).services();
+        if (own.isEmpty()) {
+            throw missing();
+        }
+        return own;
+    }
+
+    private BeltException missing() {
+        return new BeltException.NotFound(StackProblem.NOTHING, "the cluster has no monitor")
+                .withRemedy(
+                        "belt monitor up " + clusterContext.cluster().activeHost().orElse("NODE"));
+    }
+
+    /// The address for the leader's metrics once the stack has this database: the mesh on the leader's own node.
+    ///
+    /// @return empty if the present one stays; an empty text for none
+    public Optional<String> pushWith(Database database) {
+        if (database == Database.PROMETHEUS) {
+            return pushWithout();
+        }
+        return Optional.of("http://127.0.0.1" + WRITE + kept(WRITER, password()))
+                .filter(url -> !new PushAddress(manager).isLike(url));
+    }
+
+    /// The same without the stack. An address that the operator has set stays.
+    public Optional<String> pushWithout() {
+        return new PushAddress(manager).shown().contains(WRITE)
+                ? Optional.of("")
+                : Optional.empty();
+    }
+
+    private Map<String, String> forInfluxDb() {
+        var values = new LinkedHashMap<String, String>();
+        values.put("BELT_MONITOR_WRITER", kept(WRITER, password()));
+        values.put("BELT_MONITOR_READER", kept("monitor/influxdb-reader", password()));
+        return values;
+    }
+
+    private Map<String, String> forPrometheus() {
+        Path folder = clusterContext.cluster().folder();
+        var keys = ClusterKeys.of(clusterContext);
+        boolean needed = writes() && !Files.exists(folder.resolve(CERTIFICATE));
+        Map<String, String> made = needed ? keys.issueReader(NAME) : Map.of();
+        var values = new LinkedHashMap<String, String>();
+        values.put("BELT_MONITOR_CA", keys.operatorCa().rootPem());
+        if (needed) { // belongs to the certificate
+            clusterContext
+                    .cluster()
+                    .writePrivate(
+                            KEY, made.getOrDefault("key.pem", "").getBytes(StandardCharsets.UTF_8));
+        }
+        values.put("BELT_MONITOR_KEY", kept(KEY, ""));
+        values.put("BELT_MONITOR_CERT", kept(CERTIFICATE, made.getOrDefault("cert.pem", "")));
+        List<String> managers = managers();
+        for (int i = 0; i < MANAGERS; i++) {
+            values.put("BELT_MANAGER_" + (i + 1), managers.get(i % managers.size()));
+        }
+        return values;
+    }
+
+    private boolean writes() {
+        return clusterContext.access().writes();
+    }
+
+    private static String password() {
+        byte[] bytes = new byte[PASSWORD_BYTES];
+        new SecureRandom().nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    /// A file's content, and from now on this one if there is none yet.
+    private String kept(String file, String otherwise) {
+        Path path = clusterContext.cluster().folder().resolve(file);
+        if (!otherwise.isEmpty() && writes() && !Files.exists(path)) {
+            clusterContext.cluster().writePrivate(file, otherwise.getBytes(StandardCharsets.UTF_8));
+        }
+        return Files.exists(path) ? text(path) : "not-made-yet"; // in a plan
+    }
+
+    private List<String> managers() {
+        return manager.nodes().stream()
+                .filter(NodeSummary::manager)
+                .map(each -> each.address() + ":" + ClusterClient.PORT)
+                .limit(MANAGERS)
+                .toList();
+    }
+
+    private static String digest(Path compose, Map<String, String> values) {
+        String dashboard = text(compose.resolveSibling("dashboard.json"));
+        return Sha256.ofText(text(compose) + dashboard + values).substring(0, 12);
+    }
+
+    private static String text(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new BeltException.InvalidInput(
+                    FileProblem.UNREADABLE, file + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+}

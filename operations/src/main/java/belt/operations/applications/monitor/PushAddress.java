@@ -1,0 +1,72 @@
+package belt.operations.applications.monitor;
+
+import belt.client.ClusterClient;
+import belt.client.JsonObject;
+import belt.client.NodeSummary;
+import belt.client.SharedFile;
+import belt.core.RandomId;
+import belt.operations.access.api.ApiChanges;
+import belt.operations.workspace.state.SecretWords;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+
+/// The address to which the leader sends its metrics. It is a label of the cluster; one with a password is a secret, which the
+/// label names behind a `#`.
+public record PushAddress(ClusterClient manager) {
+    public static final String LABEL = "belt.influx-url";
+
+    private static final String SECRET = "belt-influx-";
+
+    private String label() {
+        return manager.cluster().text("Spec", "Labels", LABEL);
+    }
+
+    /// Without its password; empty if nothing is sent.
+    public String shown() {
+        return SecretWords.redacted(label().replaceFirst("#" + SECRET + "\\w+$", ""));
+    }
+
+    /// Whether it is this one, whatever its password is.
+    public boolean isLike(String url) {
+        boolean exposed =
+                hasPassword(label()) && !label().contains("#" + SECRET) && leadersReadSecrets();
+        return !exposed && shown().equals(SecretWords.redacted(url));
+    }
+
+    public static boolean hasPassword(String url) {
+        return !SecretWords.redacted(url).equals(url);
+    }
+
+    /// Managers of the release before sites take the label as it is.
+    private boolean leadersReadSecrets() {
+        return manager.nodes().stream()
+                .filter(NodeSummary::manager)
+                .allMatch(NodeSummary::knowsSites);
+    }
+
+    /// @param url empty for none
+    public void set(ApiChanges changes, String url) {
+        List<SharedFile> former =
+                manager.files(SharedFile.Kind.SECRET).stream()
+                        .filter(each -> each.labels().containsKey(LABEL))
+                        .toList();
+        String label = url;
+        if (hasPassword(url) && leadersReadSecrets()) {
+            String name = SECRET + RandomId.next();
+            changes.createFile(
+                    SharedFile.Kind.SECRET,
+                    JsonObject.empty()
+                            .put(name, "Name")
+                            .put(Map.of(LABEL, ""), "Labels")
+                            .put(
+                                    Base64.getEncoder()
+                                            .encodeToString(url.getBytes(StandardCharsets.UTF_8)),
+                                    "Data"));
+            label = SecretWords.redacted(url) + "#" + name;
+        }
+        changes.setClusterLabel(LABEL, label);
+        former.forEach(each -> changes.removeFile(SharedFile.Kind.SECRET, each.id()));
+    }
+}

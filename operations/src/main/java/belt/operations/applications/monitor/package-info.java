@@ -1,0 +1,5 @@
+/// Programs that watch the cluster.
+@NullMarked
+package belt.operations.applications.monitor;
+
+import org.jspecify.annotations.NullMarked;

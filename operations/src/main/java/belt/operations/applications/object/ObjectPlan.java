@@ -1,0 +1,101 @@
+package belt.operations.applications.object;
+
+import belt.client.ClusterClient;
+import belt.client.JsonObject;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.operations.access.api.ApiChanges;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.SpecDiff;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.relocation.Relocation;
+import belt.operations.applications.stack.LiveStack;
+import belt.operations.applications.stack.StackPlan;
+import belt.operations.applications.stack.StackRun;
+import belt.operations.applications.stack.StackSpec;
+import belt.operations.workspace.file.Compose;
+import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.plan.PlannedChange;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// What has to be done so that a cluster has these objects. Others stay as they are.
+///
+/// @param stack the steps for networks and services
+/// @param nodes settings of nodes that differ, by host name
+/// @param nodeChanges what differs there, a line each
+public record ObjectPlan(
+        StackPlan stack, Map<String, JsonObject> nodes, List<PlannedChange> nodeChanges) {
+    public ObjectPlan {
+        nodeChanges = List.copyOf(nodeChanges);
+    }
+
+    /// Compares them with a cluster. Nodes that it does not have are named and left out.
+    public static ObjectPlan of(ClusterObjects objects, ClusterClient client) {
+        var spec =
+                new StackSpec(
+                        "",
+                        new Compose(JsonObject.empty(), Map.of(), List.of()),
+                        objects.networks(),
+                        Map.of(),
+                        objects.services());
+        StackPlan stack = StackPlan.of(spec, LiveStack.of(client), StackPlan.Leftovers.KEEP);
+        var nodes = new LinkedHashMap<String, JsonObject>();
+        var changes = new ArrayList<PlannedChange>();
+        objects.nodes()
+                .forEach((name, wanted) -> {
+                    NodeSummary node;
+                    try {
+                        node = client.requireNode(name);
+                    } catch (BeltException.NotFound _) {
+                        changes.add(
+                                PlannedChange.keep(
+                                        "node", name, "is not in this cluster: left out"));
+                        return;
+                    }
+                    List<String> differences =
+                            SpecDiff.lines(node.spec(), over(node.spec(), wanted));
+                    changes.add(PlannedChange.ofFields("node", name, differences));
+                    if (!differences.isEmpty()) {
+                        nodes.put(name, wanted);
+                    }
+                });
+        return new ObjectPlan(stack, nodes, changes);
+    }
+
+    private static JsonObject over(JsonObject spec, JsonObject wanted) {
+        Map<String, String> labels = new LinkedHashMap<>(spec.textMap("Labels"));
+        labels.putAll(wanted.textMap("Labels"));
+        JsonObject changed = JsonObject.of(spec.members()).put(labels, "Labels");
+        String availability = wanted.text("Availability");
+        return availability.isEmpty() ? changed : changed.put(availability, "Availability");
+    }
+
+    /// What new constraints, labels and availabilities do to tasks and their data.
+    public Relocation relocation(ClusterClient client) {
+        if (nodes.isEmpty()) {
+            return Forecast.ofServices(client, stack.updates());
+        }
+        Forecast forecast = Forecast.of(client).changeServices(stack.updates());
+        nodes.forEach((name, wanted) -> {
+            NodeSummary node = client.requireNode(name);
+            forecast.change(node, over(node.spec(), wanted));
+        });
+        return forecast.result();
+    }
+
+    public List<PlannedChange> planned() {
+        var all = new ArrayList<>(stack.planned());
+        all.addAll(nodeChanges);
+        return all;
+    }
+
+    /// Does it.
+    public void run(Invocation invocation, Apis apis) throws InterruptedException {
+        new StackRun(invocation, apis).run(stack);
+        ApiChanges changes = apis.changes(apis.manager().client());
+        nodes.forEach((name, wanted) -> changes.changeNode(name, spec -> over(spec, wanted)));
+    }
+}

@@ -1,0 +1,28 @@
+package belt.operations.applications.object;
+
+import belt.core.ProblemCode;
+
+/// Why objects are not recorded or made.
+public enum ObjectProblem implements ProblemCode {
+    UNREADABLE("objects.unreadable", "Name a JSON file with networks, services and nodes by name"),
+    IN_USE("objects.in-use", "Take it off its services with belt service update, or remove them"),
+    NOTHING("objects.nothing-recorded", "Look for the change with belt history");
+
+    private final String id;
+    private final String fix;
+
+    ObjectProblem(String id, String fix) {
+        this.id = id;
+        this.fix = fix;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public String fix() {
+        return fix;
+    }
+}

@@ -1,0 +1,99 @@
+package belt.operations.applications.relocation;
+
+import belt.client.ClaimSummary;
+import belt.client.JsonObject;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The stored claims in a {@link Forecast}, and the services that they bind before and after the change. Not thread-safe.
+final class ForecastClaims {
+    private final Map<String, ClaimSummary> claims = new TreeMap<>();
+
+    /// By service name.
+    private final Map<String, ServiceVolumes> before = new HashMap<>();
+
+    private final Map<String, ServiceVolumes> after = new TreeMap<>();
+
+    ForecastClaims(List<ClaimSummary> stored, Collection<ServiceSummary> services) {
+        stored.forEach(claim -> claims.put(claim.volume(), claim));
+        services.forEach(each -> before.put(each.name(), new ServiceVolumes(each.spec())));
+        after.putAll(before);
+    }
+
+    /// Creates or updates a service. Like the leader, this releases a claim when the last service stops listing it.
+    ///
+    /// @return the ids of the nodes that have its volumes
+    List<String> put(JsonObject spec) {
+        var service = new ServiceVolumes(spec);
+        ServiceVolumes former = after.put(service.service(), service);
+        if (former != null) {
+            claims.keySet()
+                    .removeIf(volume ->
+                            former.lists(volume)
+                                    && service.mounts(volume)
+                                    && after.values().stream()
+                                            .noneMatch(each -> each.lists(volume)));
+        }
+        return claims.values().stream()
+                .filter(claim -> service.uses(claim.volume()))
+                .map(ClaimSummary::nodeId)
+                .toList();
+    }
+
+    void removeService(String name) {
+        after.remove(name);
+    }
+
+    void release(String volume) {
+        claims.remove(volume);
+    }
+
+    Optional<ClaimSummary> find(String volume) {
+        return Optional.ofNullable(claims.get(volume));
+    }
+
+    List<ClaimSummary> on(PlannedNode node) {
+        return claims.values().stream().filter(claim -> claim.nodeId().equals(node.key())).toList();
+    }
+
+    List<VolumeGroup> groupsOn(PlannedNode node) {
+        return VolumeGroup.partition(
+                on(node).stream().map(ClaimSummary::volume).toList(), after.values());
+    }
+
+    /// Whether a task has a volume that is claimed on a node.
+    boolean binds(String service, TaskSummary task, PlannedNode node) {
+        ServiceVolumes volumes = after.get(service);
+        return volumes != null
+                && on(node).stream()
+                        .anyMatch(claim -> volumes.usedIn(task.slot()).contains(claim.volume()));
+    }
+
+    /// Finds a service whose new spec excludes the node of one of its volumes.
+    ///
+    /// @param target the node to suggest for the volume
+    Optional<Relocation.Conflict> findConflict(VolumeGroup group, PlannedNode node, String target) {
+        for (ServiceVolumes service : group.services()) {
+            Optional<String> unmet = Placement.of(service.spec()).findUnmet(node);
+            ServiceVolumes former = before.get(service.service());
+            for (String volume : group.volumes()) {
+                boolean isNew =
+                        former == null
+                                || !former.uses(volume)
+                                || Placement.of(former.spec()).allows(node);
+                if (unmet.isPresent() && isNew && service.needs(volume)) {
+                    return Optional.of(
+                            new Relocation.Conflict(
+                                    service.service(), unmet.get(), volume, node.name(), target));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

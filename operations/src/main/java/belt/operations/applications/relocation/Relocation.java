@@ -1,0 +1,209 @@
+package belt.operations.applications.relocation;
+
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.core.NaturalOrder;
+import belt.operations.applications.service.ServiceProblem;
+import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.plan.PlannedChange;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a change of nodes means for tasks, beyond that they move. Nothing is changed yet.
+///
+/// @param data what stays behind
+/// @param stranded services whose tasks have no other place
+/// @param reassignments default claims that go to another node without their data
+/// @param conflicts new specs that exclude the node of a claim
+/// @param doubt why none of this is known; empty if it is
+public record Relocation(
+        List<Data> data,
+        List<Stranded> stranded,
+        List<Reassignment> reassignments,
+        List<Conflict> conflicts,
+        String doubt) {
+    /// No task is concerned.
+    public static final Relocation NONE =
+            new Relocation(List.of(), List.of(), List.of(), List.of(), "");
+
+    /// Why a task that stays with its volumes has no other place.
+    static final String CLAIMED = "its volumes are claimed there";
+
+    /// The same when the node comes back before the command ends.
+    static final String WAITS = "stops, and starts again when the node is back";
+
+    /// Default claims that go to another node without their data.
+    ///
+    /// @param services those that start again there
+    /// @param to the node's name; its machine may not have joined yet
+    /// @param alternative the command that takes the data along
+    public record Reassignment(
+            List<String> volumes,
+            List<String> services,
+            NodeSummary from,
+            String to,
+            String alternative) {}
+
+    /// A new constraint that excludes the node on which a volume of the service is claimed.
+    ///
+    /// @param target the node to suggest for the volume
+    public record Conflict(
+            String service, String constraint, String volume, String node, String target) {
+        public BeltException refusal() {
+            return new BeltException.Refused(
+                            ServiceProblem.NO_ROOM,
+                            "service %s could not run: volume %s is claimed on %s, which does not meet the constraint %s"
+                                    .formatted(service, volume, node, constraint))
+                    .withDetail(
+                            "nothing was changed. Move the volume first; if the current constraints exclude the new node, remove them before the move")
+                    .withRemedy("belt volume move " + volume + " " + target);
+        }
+    }
+
+    /// Data that a service has on a node and will not have elsewhere.
+    ///
+    /// @param service empty for a claimed volume that none uses
+    public record Data(LocalMount mount, String service, String node) {
+        private PlannedChange planned(boolean stops) {
+            return PlannedChange.update(
+                    mount.type(),
+                    mount.source(),
+                    "stays behind on "
+                            + node
+                            + (service.isEmpty()
+                                    ? ""
+                                    : ": service "
+                                            + service
+                                            + (stops
+                                                    ? " stops"
+                                                    : " continues without its content")));
+        }
+
+        private String text() {
+            return mount.text() + (service.isEmpty() ? "" : " of " + service) + " on " + node;
+        }
+    }
+
+    /// Tasks of a service that no other node takes.
+    ///
+    /// @param tasks their names; none if the service has none there now
+    /// @param reason a constraint, or what the other nodes lack
+    /// @param pinned whether the reason is a constraint
+    /// @param mounts what they keep on the node
+    public record Stranded(
+            String service,
+            String node,
+            List<String> tasks,
+            String reason,
+            boolean pinned,
+            List<LocalMount> mounts) {
+        private PlannedChange planned() {
+            String with =
+                    mounts.stream()
+                            .map(each -> ", with " + each.text())
+                            .collect(Collectors.joining());
+            return PlannedChange.update(
+                    tasks.isEmpty() ? "service" : "task",
+                    tasks.isEmpty() ? service : Risks.named(tasks),
+                    "no other place than " + node + " (" + reason + ")" + with);
+        }
+
+        /// Whether they could go if their volumes did.
+        public boolean claimed() {
+            return reason.equals(CLAIMED);
+        }
+
+        /// The fact, for a message.
+        public String describe() {
+            return "service " + service + " can run on no other node (" + reason + ")";
+        }
+    }
+
+    public Relocation {
+        data = List.copyOf(data);
+        stranded = List.copyOf(stranded);
+        reassignments = List.copyOf(reassignments);
+        conflicts = List.copyOf(conflicts);
+    }
+
+    /// For nodes of which no manager can tell.
+    public static Relocation unknown(Collection<String> nodes, String why) {
+        return new Relocation(
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                "cannot find out which volumes and tasks are on "
+                        + Risks.named(nodes.stream().sorted(NaturalOrder.INSTANCE).toList())
+                        + " ("
+                        + why
+                        + ")");
+    }
+
+    public List<PlannedChange> planned() {
+        Comparator<PlannedChange> order =
+                Comparator.comparing(PlannedChange::line, NaturalOrder.INSTANCE);
+        return Stream.concat(
+                        data.stream()
+                                .map(each ->
+                                        each.planned(
+                                                stranded.stream()
+                                                        .anyMatch(tasks ->
+                                                                tasks.service()
+                                                                                .equals(
+                                                                                        each
+                                                                                                .service())
+                                                                        && tasks.node()
+                                                                                .equals(
+                                                                                        each
+                                                                                                .node()))))
+                                .sorted(order),
+                        stranded.stream().map(Stranded::planned).sorted(order))
+                .toList();
+    }
+
+    /// What the risk `data-loss` is asked for; empty if no data stays behind.
+    public Optional<String> findLoss() {
+        if (data.isEmpty()) {
+            return doubt.isEmpty() ? Optional.empty() : Optional.of("data may stay behind");
+        }
+        return Optional.of(
+                "data stays behind: " + Risks.named(data.stream().map(Data::text).toList()));
+    }
+
+    /// Why a command that waits until tasks run elsewhere must not begin.
+    public Optional<BeltException> findRefusal() {
+        return stranded.stream()
+                .filter(each -> !each.reason().equals(WAITS))
+                .findFirst()
+                .map(first ->
+                        new BeltException.Refused(
+                                        ServiceProblem.NO_ROOM,
+                                        first.node() + ": " + first.describe())
+                                .withDetail(
+                                        first.claimed()
+                                                ? "its tasks keep running; to take their volumes along:"
+                                                : "its tasks keep running; to stop them until the node is active again:")
+                                .withRemedy(
+                                        (first.claimed()
+                                                        ? "belt node drain --move-volumes "
+                                                        : "belt node update --availability drain ")
+                                                + first.node()));
+    }
+
+    /// Without the data of services that an earlier plan has named.
+    public Relocation beyond(Relocation agreed) {
+        Set<String> named = agreed.data.stream().map(Data::service).collect(Collectors.toSet());
+        return new Relocation(
+                data.stream().filter(each -> !named.contains(each.service())).toList(),
+                stranded,
+                reassignments,
+                conflicts,
+                doubt);
+    }
+}

@@ -1,0 +1,215 @@
+package belt.operations.applications.route;
+
+import belt.client.ClusterClient;
+import belt.client.JsonObject;
+import belt.client.NodeSummary;
+import belt.client.ServiceField;
+import belt.client.ServiceSummary;
+import belt.client.SharedFile;
+import belt.client.TaskSummary;
+import belt.core.Deadline;
+import belt.model.route.ProxyLabels;
+import belt.model.route.Route;
+import belt.model.route.RouteLabels;
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.applications.route.RouteState.Stage;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Reads the state of routes from the proxy's service and from the labels of the secrets that the leader keeps for them.
+public final class RouteStates {
+    private static final String WHY_PROXY = "belt why " + ProxyLabels.SERVICE;
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+
+    /// For the installation of the proxy on a slow machine and an order.
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    private final ClusterClient client;
+    private final Optional<ServiceSummary> proxy;
+    private final List<TaskSummary> tasks;
+    private final List<SharedFile> secrets;
+    private final Instant now;
+
+    private RouteStates(ClusterClient client, Instant now) {
+        this.proxy =
+                client.findService(ProxyLabels.SERVICE)
+                        .filter(each -> ProxyLabels.isProxy(each.labels()));
+        this.tasks =
+                proxy.map(each -> client.tasks(Map.of("service", List.of(each.id()))))
+                        .orElse(List.of());
+        this.secrets = client.files(SharedFile.Kind.SECRET);
+        this.now = now;
+        this.client = client;
+    }
+
+    /// Asks nothing if the services have no route.
+    public static List<RouteState> of(
+            ClusterClient client, List<ServiceSummary> services, Instant now) {
+        if (services.stream().noneMatch(service -> Route.anyIn(service.labels()))) {
+            return List.of();
+        }
+        var states = new RouteStates(client, now);
+        return services.stream()
+                .flatMap(service ->
+                        Route.find(service.labels()).stream()
+                                .map(route -> states.state(service, route)))
+                .toList();
+    }
+
+    /// Waits until each route of the named services is served or fails, or for three minutes.
+    public static List<RouteState> await(
+            Apis apis, Collection<String> names, InstantSource clock, Progress progress)
+            throws InterruptedException {
+        Deadline deadline = Deadline.in(TIMEOUT);
+        var said = new HashSet<String>();
+        while (true) {
+            ClusterClient client = apis.manager().client();
+            List<ServiceSummary> services =
+                    client.services().stream().filter(each -> names.contains(each.name())).toList();
+            List<RouteState> states = of(client, services, clock.instant());
+            List<String> awaited =
+                    states.stream()
+                            .filter(each -> each.stage() == Stage.COMING)
+                            .map(RouteState::problem)
+                            .toList();
+            awaited.stream().filter(said::add).forEach(progress::note);
+            if (awaited.isEmpty() || !deadline.pause(INTERVAL)) {
+                return states;
+            }
+        }
+    }
+
+    private RouteState state(ServiceSummary service, Route route) {
+        String digest =
+                proxy.map(each -> each.labels().getOrDefault(ProxyLabels.SERVES + service.id(), ""))
+                        .orElse("");
+        if (proxy.isEmpty() || !digest.equals(RouteLabels.digest(service.labels()))) {
+            return new RouteState(
+                    service.name(),
+                    route,
+                    Stage.COMING,
+                    route.place() + " waits for the leader to configure the proxy",
+                    leadersLog());
+        }
+        List<JsonObject> wanted = proxy.get().spec().objects(ServiceField.container("Configs"));
+        Predicate<TaskSummary> current =
+                task -> task.document().objects("Spec", "ContainerSpec", "Configs").equals(wanted);
+        List<TaskSummary> serving =
+                tasks.stream()
+                        .filter(task -> task.running() && task.desired().equals("running"))
+                        .toList();
+        if (serving.isEmpty() || !serving.stream().allMatch(current)) {
+            boolean failing = proxyFails(current, serving);
+            return new RouteState(
+                    service.name(),
+                    route,
+                    failing ? Stage.FAILING : Stage.COMING,
+                    route.place()
+                            + (failing
+                                    ? " needs the proxy, which does not start"
+                                    : " waits for the proxy to start"),
+                    WHY_PROXY);
+        }
+        return route.https()
+                ? secured(service.name(), route, proxy.get())
+                : new RouteState(service.name(), route, Stage.SERVED, "", "");
+    }
+
+    private String leadersLog() {
+        return client.nodes().stream()
+                .filter(NodeSummary::leader)
+                .findFirst()
+                .map(leader -> "belt logs --unit beltd " + leader.hostname())
+                .orElse("");
+    }
+
+    /// Whether it has failed on each node that it is waited for on.
+    private boolean proxyFails(Predicate<TaskSummary> current, List<TaskSummary> serving) {
+        Set<String> failed =
+                tasks.stream()
+                        .filter(current)
+                        .filter(task -> Set.of("failed", "rejected").contains(task.state().word()))
+                        .map(TaskSummary::nodeId)
+                        .collect(Collectors.toSet());
+        Stream<TaskSummary> awaited =
+                serving.isEmpty()
+                        ? tasks.stream().filter(task -> task.desired().equals("running"))
+                        : serving.stream().filter(current.negate());
+        return !failed.isEmpty() && awaited.map(TaskSummary::nodeId).allMatch(failed::contains);
+    }
+
+    private RouteState secured(String service, Route route, ServiceSummary running) {
+        Set<String> shown =
+                running.spec().objects(ServiceField.container("Secrets")).stream()
+                        .map(each -> each.text("SecretID"))
+                        .collect(Collectors.toSet());
+        Optional<Instant> expires =
+                files(ProxyLabels.CERTIFICATE, route)
+                        .filter(file -> shown.contains(file.id()))
+                        .findFirst()
+                        .map(file ->
+                                Instant.parse(
+                                        file.labels()
+                                                .getOrDefault(
+                                                        ProxyLabels.EXPIRES,
+                                                        Instant.MAX.toString())));
+        boolean valid = expires.filter(now::isBefore).isPresent();
+        String has =
+                route.host()
+                        + expires.map(time ->
+                                        (valid
+                                                        ? " has a certificate until "
+                                                        : " has a certificate that expired at ")
+                                                + time)
+                                .orElse(" has no certificate");
+        Optional<SharedFile> failed =
+                files(ProxyLabels.ORDER, route)
+                        .filter(file -> file.labels().containsKey(ProxyLabels.PROBLEM))
+                        .findFirst();
+        if (failed.isPresent()) {
+            Map<String, String> order = failed.get().labels();
+            String retry =
+                    order.containsKey(ProxyLabels.RETRY)
+                            ? "; next attempt at " + order.get(ProxyLabels.RETRY)
+                            : "";
+            return new RouteState(
+                    service,
+                    route,
+                    valid ? Stage.SERVED : Stage.FAILING,
+                    has
+                            + (expires.isPresent() ? ", and gets no new one: " : ": ")
+                            + order.get(ProxyLabels.PROBLEM)
+                            + retry,
+                    retry.isEmpty() ? "" : "belt secret rm " + failed.get().name());
+        }
+        if (valid) {
+            return new RouteState(service, route, Stage.SERVED, "", "");
+        }
+        return expires.isPresent() && files(ProxyLabels.ORDER, route).findAny().isEmpty()
+                ? new RouteState(service, route, Stage.FAILING, has, "")
+                : new RouteState(
+                        service,
+                        route,
+                        Stage.COMING,
+                        route.host() + " waits for its certificate",
+                        "");
+    }
+
+    private Stream<SharedFile> files(String part, Route route) {
+        return secrets.stream()
+                .filter(file ->
+                        part.equals(file.labels().get(ProxyLabels.PART))
+                                && route.host().equals(file.labels().get(ProxyLabels.HOST)));
+    }
+}

@@ -1,0 +1,406 @@
+package belt.operations.applications.service;
+
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.client.ServiceField;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.core.CoreProblem;
+import belt.core.Deadline;
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.Polling;
+import belt.operations.applications.group.GroupStatus;
+import belt.operations.workspace.invocation.Invocation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Waits until services match their spec and have stayed so for the monitor time, as the docker CLI counts.
+public final class Convergence {
+    private static final Duration MONITOR = Duration.ofSeconds(5);
+
+    /// How long the controller of groups may take to begin with machines for tasks that find no node.
+    private static final Duration CONTROLLER = Duration.ofSeconds(15);
+
+    private static final Set<String> OVER =
+            Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned");
+
+    private static final Set<String> STARTED = Set.of("starting", "running", "complete", "failed");
+
+    /// The progress of a service.
+    ///
+    /// @param error why a task does not run; empty if no task reports an error
+    /// @param since when the youngest running task began to run
+    /// @param ended how many have ended with 0 and are not to be restarted
+    private record Count(long running, long ended, long wanted, String error, Instant since) {
+        boolean complete() {
+            return wanted >= 0 && running + ended == wanted;
+        }
+
+        String text() {
+            return running
+                    + " of "
+                    + Math.max(0, wanted)
+                    + " tasks running"
+                    + (ended == 0 ? "" : ", " + ended + " completed")
+                    + (error.isEmpty() ? "" : " (" + error + ")");
+        }
+    }
+
+    private final Invocation invocation;
+    private final Apis apis;
+
+    /// @param apis finds a manager for every poll: the previous one may be gone
+    public Convergence(Invocation invocation, Apis apis) {
+        this.invocation = invocation;
+        this.apis = apis;
+    }
+
+    /// Waits for services, all at once.
+    ///
+    /// @param services ids or names
+    /// @param progress shows how far they are
+    /// @param unchanged whether nothing was changed before: tasks that have run for long enough then need not be watched
+    /// @throws BeltException.StillRunning after the invocation's timeout: the cluster continues
+    /// @throws BeltException.OperationFailed if an update stopped because of failures, or if waiting cannot help
+    public void await(List<String> services, Progress progress, boolean unchanged)
+            throws InterruptedException {
+        if (!unchanged) {
+            progress.expect(services.size());
+        }
+        Instant now = invocation.environment().clock().instant();
+        var waits =
+                services.stream()
+                        .map(name -> new Wait(name, unchanged ? now : Instant.MIN))
+                        .collect(Collectors.toCollection(ArrayList::new));
+        boolean converged =
+                new Polling(invocation)
+                        .until(() -> {
+                            ClusterClient client = apis.manager().client();
+                            for (var each = waits.iterator(); each.hasNext(); ) {
+                                if (each.next().isOver(client, progress)) {
+                                    each.remove();
+                                }
+                            }
+                            return waits.isEmpty();
+                        });
+        if (!converged) {
+            waits.forEach(wait -> progress.failed(wait.name, wait.last.text()));
+            Wait first = waits.getFirst();
+            throw new BeltException.StillRunning(
+                            CoreProblem.DEADLINE,
+                            first.name + " has not converged: " + first.last.text())
+                    .withDetail("the cluster continues it")
+                    .withRemedy("belt service ps " + first.name);
+        }
+    }
+
+    /// Waits until a service is as far as another one needs it, without the monitor time.
+    ///
+    /// @param changed whether it was changed just now: then a rollback is a failure
+    /// @throws BeltException as {@link #await}
+    public void await(Dependency dependency, boolean changed) throws InterruptedException {
+        var wait = new Wait(dependency.service(), Instant.MAX);
+        new Polling(invocation)
+                .require(
+                        dependency.text(),
+                        CoreProblem.DEADLINE,
+                        () -> {
+                            ClusterClient client = apis.manager().client();
+                            ServiceSummary now = client.requireService(dependency.service());
+                            if (changed && now.updateState().startsWith("rollback")) {
+                                var problem =
+                                        new BeltException.OperationFailed(
+                                                ServiceProblem.DOES_NOT_RUN,
+                                                "the update of " + now.name() + " was rolled back");
+                                Stalled.lastFailure(client, now).ifPresent(problem::withDetail);
+                                throw problem.withRemedy("belt why " + now.name());
+                            }
+                            return dependency.condition() == Dependency.Condition.SERVICE_STARTED
+                                            && tasks(client, now).stream()
+                                                    .anyMatch(task ->
+                                                            STARTED.contains(task.state().word()))
+                                    || wait.isOver(client, Progress.NONE);
+                        });
+    }
+
+    /// Waits for the end of a job's present run, also if it has a schedule.
+    ///
+    /// @throws BeltException as {@link #await}
+    public void awaitRun(String job) throws InterruptedException {
+        var wait = new Wait(job, Instant.MAX);
+        new Polling(invocation)
+                .require(
+                        job + " has completed",
+                        CoreProblem.DEADLINE,
+                        () -> {
+                            ClusterClient client = apis.manager().client();
+                            ServiceSummary now = client.requireService(job);
+                            return wait.isDone(
+                                    client, now, JobRun.of(now, tasks(client, now)), Progress.NONE);
+                        });
+    }
+
+    /// Waiting for one service.
+    private final class Wait {
+        private final String service;
+        private final Instant begun;
+        private final Stability stable = new Stability();
+        private final StallDetector stalls = new StallDetector();
+        private String name;
+
+        /// Whether its update was paused at every look, the first one too.
+        private boolean pausedBefore = true;
+
+        private Count last = new Count(0, 0, -1, "", Instant.MAX);
+
+        /// When the controller of groups was last seen at work, or first looked for.
+        private @Nullable Instant controllerSeen;
+
+        /// @param begun tasks that had run for the monitor time by then are stable
+        Wait(String service, Instant begun) {
+            this.service = service;
+            this.begun = begun;
+            this.name = service;
+        }
+
+        boolean isOver(ClusterClient client, Progress progress) {
+            ServiceSummary now = client.requireService(service);
+            name = now.name();
+            TaskSummary.Sample sample = sample(client, now);
+            List<TaskSummary> tasks = sample.tasks();
+            Optional<String> next = JobRun.findNext(now);
+            if (next.isPresent()) {
+                if (begun.equals(Instant.MIN)) {
+                    progress.done(name, next.get());
+                }
+                return true;
+            }
+            if (now.isJob()) {
+                checkUpdate(client, now);
+                return isDone(client, now, JobRun.of(now, tasks), progress);
+            }
+            last = count(client, now, sample);
+            // an update that had paused before is no failure once all tasks run as the spec says
+            pausedBefore &= now.updateState().equals("paused");
+            if (!pausedBefore || !last.complete()) {
+                checkUpdate(client, now);
+            }
+            boolean complete = last.complete() && !updating(now);
+            if (complete && !last.since().plus(monitor(now)).isAfter(begun)) {
+                return true;
+            }
+            if (stable.holds(complete, monitor(now))) {
+                progress.done(name, "converged: " + last.text());
+                return true;
+            }
+            progress.state(
+                    name,
+                    complete
+                            ? "verifying that it stays so"
+                            : (updating(now) ? "updating: " : "") + last.text());
+            if (!complete) {
+                endIfStalled(client, now, tasks, progress);
+            }
+            return false;
+        }
+
+        private boolean isDone(
+                ClusterClient client, ServiceSummary now, JobRun run, Progress progress) {
+            last = new Count(run.completed(), 0, run.wanted(), run.error(), Instant.MAX);
+            if (run.complete()) {
+                progress.done(name, run.text());
+                return true;
+            }
+            if (run.failed()
+                    && now.spec().text(ServiceField.RESTART.path("Condition")).equals("none")) {
+                progress.failed(name, run.error());
+                throw Stalled.problem(
+                        client, name, new StallDetector.Stall(run.error(), run.open()));
+            }
+            progress.state(name, run.text());
+            endIfStalled(client, now, run.open(), progress);
+            return false;
+        }
+
+        private void endIfStalled(
+                ClusterClient client,
+                ServiceSummary now,
+                List<TaskSummary> tasks,
+                Progress progress) {
+            stalls.look(tasks, restartDelay(now), invocation.environment().clock().instant())
+                    // a new leader places no task on nodes that have not found it yet
+                    .filter(stall ->
+                            !stall.attempts().isEmpty()
+                                    || client.nodes().stream()
+                                            .noneMatch(node ->
+                                                    node.state().equals("unknown")
+                                                            && !node.waits()))
+                    .filter(stall -> !stall.attempts().isEmpty() || !machinesMayCome(client))
+                    .ifPresent(stall -> {
+                        progress.failed(name, stall.reason());
+                        throw Stalled.problem(client, name, stall);
+                    });
+        }
+
+        private boolean machinesMayCome(ClusterClient client) {
+            Instant now = invocation.environment().clock().instant();
+            GroupStatus status = GroupStatus.in(client.cluster().textMap("Spec", "Labels"));
+            if (controllerSeen == null || !status.doing().isEmpty()) {
+                controllerSeen = now;
+            }
+            return status.runs(now) && now.isBefore(controllerSeen.plus(CONTROLLER));
+        }
+    }
+
+    /// Since when the service has been complete without interruption.
+    private static final class Stability {
+        private Deadline until = Deadline.in(Duration.ofDays(1));
+        private boolean before;
+
+        boolean holds(boolean complete, Duration monitor) {
+            if (complete && !before) {
+                until = Deadline.in(monitor);
+            }
+            before = complete;
+            return complete && until.passed();
+        }
+    }
+
+    /// Those of its present spec.
+    static List<TaskSummary> tasks(ClusterClient client, ServiceSummary service) {
+        return sample(client, service).tasks();
+    }
+
+    private static TaskSummary.Sample sample(ClusterClient client, ServiceSummary service) {
+        return client.tasks(service, Map.of("_up-to-date", List.of("true")));
+    }
+
+    private static Duration monitor(ServiceSummary service) {
+        long nanos = service.document().number("Spec", "UpdateConfig", "Monitor");
+        return nanos > 0 ? Duration.ofNanos(nanos) : MONITOR;
+    }
+
+    private static Duration restartDelay(ServiceSummary service) {
+        String[] path = ServiceField.RESTART.path("Delay");
+        return service.spec().has(path) ? Duration.ofNanos(service.spec().number(path)) : MONITOR;
+    }
+
+    private static boolean updating(ServiceSummary service) {
+        return service.updateState().equals("updating")
+                || service.updateState().equals("rollback_started");
+    }
+
+    private static void checkUpdate(ClusterClient client, ServiceSummary service) {
+        String state = service.updateState();
+        if (state.equals("paused") || state.equals("rollback_paused")) {
+            String what = state.equals("paused") ? "update" : "rollback";
+            var problem =
+                    new BeltException.OperationFailed(
+                            ServiceProblem.UPDATE_PAUSED,
+                            "the "
+                                    + what
+                                    + " of "
+                                    + service.name()
+                                    + " is paused: "
+                                    + service.updateMessage());
+            Stalled.lastFailure(client, service).ifPresent(problem::withDetail);
+            throw problem.withRemedy("belt service ps " + service.name());
+        }
+    }
+
+    private static Count count(
+            ClusterClient client, ServiceSummary service, TaskSummary.Sample sample) {
+        Set<String> usable =
+                client.nodes().stream()
+                        .filter(node -> !node.state().equals("down"))
+                        .map(NodeSummary::id)
+                        .collect(Collectors.toSet());
+        var bySlot = new HashMap<String, TaskSummary>();
+        for (TaskSummary task : sample.tasks()) {
+            String slot = task.slot() > 0 ? Long.toString(task.slot()) : task.nodeId();
+            bySlot.merge(slot, task, Convergence::present);
+        }
+        List<TaskSummary> running =
+                bySlot.values().stream()
+                        .filter(task ->
+                                usable.contains(task.nodeId())
+                                        && !OVER.contains(task.desired())
+                                        && task.running())
+                        .toList();
+        String error =
+                bySlot.values().stream()
+                        .map(task -> task.state().error())
+                        .filter(text -> !text.isEmpty())
+                        .findFirst()
+                        .orElse("");
+        Instant since =
+                running.stream()
+                        .map(task -> task.state().since())
+                        .max(Comparator.naturalOrder())
+                        .orElse(Instant.EPOCH);
+        boolean mayEnd =
+                Set.of("none", "on-failure")
+                        .contains(service.spec().text(ServiceField.RESTART.path("Condition")));
+        long ended =
+                (mayEnd ? sample.omitted().getOrDefault("complete/shutdown", 0L) : 0)
+                        + bySlot.values().stream()
+                                .filter(task ->
+                                        mayEnd
+                                                && task.state().word().equals("complete")
+                                                && !task.desired().equals("remove"))
+                                .count();
+        return new Count(
+                running.size() + sample.omittedRunning(),
+                ended,
+                wanted(client, service, bySlot, ended),
+                error,
+                since);
+    }
+
+    /// The task of a slot that is meant to run; the newer one if both or neither are.
+    private static TaskSummary present(TaskSummary a, TaskSummary b) {
+        boolean first = !OVER.contains(a.desired());
+        boolean second = !OVER.contains(b.desired());
+        if (first != second) {
+            return first ? a : b;
+        }
+        return a.createdAt().isAfter(b.createdAt()) ? a : b;
+    }
+
+    private static long wanted(
+            ClusterClient client,
+            ServiceSummary service,
+            Map<String, TaskSummary> bySlot,
+            long ended) {
+        if (!service.mode().equals("global")) {
+            return service.desired();
+        }
+        if (bySlot.isEmpty()) {
+            // either no node is meant, or the managers have not evaluated the nodes yet
+            boolean none =
+                    client.nodes().stream()
+                                    .noneMatch(
+                                            node -> node.state().equals("unknown") && !node.waits())
+                            && client.placement(service).stream()
+                                    .noneMatch(node -> node.obstacles().isEmpty());
+            return none ? 0 : -1;
+        }
+        return ended
+                + bySlot.values().stream()
+                        .filter(task ->
+                                !OVER.contains(task.desired())
+                                        && !task.state().word().equals("complete"))
+                        .count();
+    }
+}

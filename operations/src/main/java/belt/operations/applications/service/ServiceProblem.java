@@ -1,0 +1,32 @@
+package belt.operations.applications.service;
+
+import belt.core.ProblemCode;
+
+/// Reasons why a service does not match its spec.
+public enum ServiceProblem implements ProblemCode {
+    NO_ROOM("upgrade.no-room", "Add a node, or upgrade fewer at once with --batch"),
+    DOES_NOT_RUN(
+            "service.does-not-run",
+            "Read the tasks' errors with belt service ps NAME, then update the service or the nodes"),
+    UPDATE_PAUSED(
+            "service.update-paused",
+            "Read the tasks' errors with belt service ps NAME, then update again or use --rollback");
+
+    private final String id;
+    private final String fix;
+
+    ServiceProblem(String id, String fix) {
+        this.id = id;
+        this.fix = fix;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public String fix() {
+        return fix;
+    }
+}

@@ -1,0 +1,78 @@
+package belt.operations.applications.service;
+
+import belt.client.ClusterClient;
+import belt.client.LogStream;
+import belt.client.NodeSummary;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Reports why a service does not run: the reason, the nodes, and the last log lines of a task.
+public final class Stalled {
+    private static final int LOG_LINES = 5;
+    private static final int MAX_NODES = 6;
+
+    private Stalled() {}
+
+    public static BeltException problem(
+            ClusterClient client, String service, StallDetector.Stall stall) {
+        var detail = new ArrayList<String>();
+        if (!stall.attempts().isEmpty()) {
+            detail.add(attempts(client, stall.attempts()));
+            detail.addAll(lastWords(client, stall.attempts().getLast()));
+        }
+        var problem =
+                new BeltException.OperationFailed(
+                        ServiceProblem.DOES_NOT_RUN, service + " does not run: " + stall.reason());
+        if (!detail.isEmpty()) {
+            problem.withDetail(String.join("\n", detail));
+        }
+        return problem.withRemedy("belt why " + service);
+    }
+
+    /// The error of its latest failed task, and its node: `No such image: web:2 (1 attempt on node3)`.
+    public static Optional<String> lastFailure(ClusterClient client, ServiceSummary service) {
+        return client.tasks(service, Map.of()).tasks().stream()
+                .filter(task -> !task.running() && !task.state().error().isEmpty())
+                .max(Comparator.comparing(TaskSummary::createdAt))
+                .map(task -> task.state().error() + " (" + attempts(client, List.of(task)) + ")");
+    }
+
+    private static String attempts(ClusterClient client, List<TaskSummary> attempts) {
+        Map<String, String> names =
+                client.nodes().stream()
+                        .collect(Collectors.toMap(NodeSummary::id, NodeSummary::hostname));
+        List<String> nodes =
+                attempts.stream()
+                        .map(TaskSummary::nodeId)
+                        .filter(id -> !id.isEmpty())
+                        .map(id -> names.getOrDefault(id, id))
+                        .distinct()
+                        .sorted(belt.core.NaturalOrder.INSTANCE)
+                        .toList();
+        String some = String.join(", ", nodes.subList(0, Math.min(MAX_NODES, nodes.size())));
+        String more =
+                nodes.size() > MAX_NODES ? " and " + (nodes.size() - MAX_NODES) + " more" : "";
+        String tries = attempts.size() == 1 ? "1 attempt" : attempts.size() + " attempts";
+        return nodes.isEmpty() ? tries : tries + " on " + some + more;
+    }
+
+    /// The last log lines of a task; none if it never started.
+    private static List<String> lastWords(ClusterClient client, TaskSummary task) {
+        var lines = new ArrayList<String>();
+        try (LogStream log = client.taskLogs(task.id(), LOG_LINES, false)) {
+            for (var line = log.next(); line.isPresent(); line = log.next()) {
+                lines.add("log: " + line.get().text());
+            }
+        } catch (BeltException _) {
+            return List.of();
+        }
+        return lines;
+    }
+}

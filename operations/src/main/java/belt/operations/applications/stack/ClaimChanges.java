@@ -1,0 +1,71 @@
+package belt.operations.applications.stack;
+
+import belt.client.ClaimSummary;
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.operations.access.api.ApiChanges;
+import belt.operations.applications.relocation.PlannedNode;
+import belt.operations.applications.relocation.ServiceVolumes;
+import belt.operations.applications.relocation.VolumeGroup;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Carries out the steps of a {@link ClaimPlan}. Each may be repeated.
+record ClaimChanges(ApiChanges manager) {
+    /// Stores a claim before the services exist, if the scheduler could pick a node that suits only the first of them.
+    ///
+    /// @return whether a claim was stored
+    boolean reserve(StackStep.Claim step) {
+        VolumeGroup group = step.group();
+        if (ServiceVolumes.isPerSlot(step.volume()) || !group.dependsOnOrder()) {
+            return false;
+        }
+        ClusterClient client = manager.client();
+        VolumeState state =
+                VolumeState.read(
+                        client,
+                        client.services(),
+                        group.services().stream().map(ServiceVolumes::spec).toList());
+        // the leader finds existing data, also by tasks that have ended
+        if (state.isClaimed(step.volume())
+                || !state.holders(step.volume()).isEmpty()
+                || state.services().stream().anyMatch(each -> each.mounts(step.volume()))) {
+            return false;
+        }
+        Optional<NodeSummary> node =
+                Stream.concat(
+                                group.volumes().stream(),
+                                state.claims().keySet().stream()
+                                        .filter(volume ->
+                                                group.services().stream()
+                                                        .anyMatch(each -> each.needs(volume))))
+                        .flatMap(volume -> state.holders(volume).stream())
+                        .findFirst()
+                        .map(PlannedNode::present)
+                        .or(() -> group.findNode(client));
+        if (node.isEmpty()) {
+            return false;
+        }
+        try {
+            manager.putClaim(
+                    new ClaimSummary(step.volume(), 0, "", "", false, null, false),
+                    node.get(),
+                    false);
+            return true;
+        } catch (BeltException.Conflict _) {
+            return false; // a concurrent deployment has claimed it
+        }
+    }
+
+    /// Removes a claim that no service lists. The leader releases the others when their services are updated.
+    void release(String volume) {
+        ClusterClient client = manager.client();
+        if (client.services().stream()
+                .noneMatch(each -> new ServiceVolumes(each.spec()).lists(volume))) {
+            client.claims().stream()
+                    .filter(claim -> claim.volume().equals(volume))
+                    .forEach(manager::removeClaim);
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package belt.operations.applications.stack;
+
+import belt.core.BeltException;
+import belt.operations.applications.relocation.PlannedNode;
+import belt.operations.applications.relocation.ServiceVolumes;
+import belt.operations.applications.relocation.VolumeGroup;
+import belt.operations.workspace.invocation.Risks;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Refuses a deployment whose claims would hide data, stop a service or give a volume a second writer.
+record ClaimChecks(VolumeState state) {
+    /// Only the operator knows which of several copies is the right one.
+    void requireSingleCopy(String name) {
+        for (String volume : state.copies().keySet()) {
+            if (ServiceVolumes.matches(name, volume) && state.holders(volume).size() > 1) {
+                throw new BeltException.Refused(
+                                StackProblem.CLAIM,
+                                "volume %s cannot be claimed: it has copies on %s"
+                                        .formatted(
+                                                volume,
+                                                Risks.named(
+                                                        state.holders(volume).stream()
+                                                                .map(PlannedNode::name)
+                                                                .toList())))
+                        .withDetail(
+                                "nothing was changed. Pick the node with the copy to use, then run this command again; the other copies are not deleted")
+                        .withRemedy("belt volume move --no-copy " + volume + " NODE");
+            }
+        }
+    }
+
+    /// The data of a group must be on one node. Constraints that exclude a stored claim are found by
+    /// {@link belt.operations.applications.relocation.Forecast}.
+    void requireCommonNode(VolumeGroup group) {
+        // a shared volume also ties the volumes of all slots to its node
+        Stream<String> ofSlots =
+                group.services().stream()
+                        .flatMap(service ->
+                                state.claims().keySet().stream()
+                                        .filter(volume ->
+                                                service.lists(volume) && service.needs(volume)));
+        List<String> placed =
+                Stream.concat(group.volumes().stream(), ofSlots)
+                        .distinct()
+                        .filter(each -> !state.holders(each).isEmpty())
+                        .toList();
+        for (String volume : placed) {
+            PlannedNode node = state.holders(volume).getFirst();
+            PlannedNode first = state.holders(placed.getFirst()).getFirst();
+            boolean stored = state.claims().containsKey(volume);
+            String services = String.join(", ", group.serviceNames());
+            if (!node.equals(first) && !isDeployed(group)) {
+                throw new BeltException.Refused(
+                                StackProblem.CLAIM,
+                                "%s could not run: volume %s is on %s, and volume %s is on %s"
+                                        .formatted(
+                                                services,
+                                                placed.getFirst(),
+                                                first.name(),
+                                                volume,
+                                                node.name()))
+                        .withDetail(
+                                "nothing was changed. "
+                                        + (stored
+                                                ? "Move the volumes to one node first"
+                                                : "Claim the volume where it is, then move it to "
+                                                        + first.name()))
+                        .withRemedy(
+                                stored
+                                        ? "belt volume move " + volume + " " + first.name()
+                                        : claimCommand(volume, node));
+            }
+            if (!stored && !group.allows(node)) {
+                throw new BeltException.Refused(
+                                StackProblem.CLAIM,
+                                "volume %s has its data on %s, which the constraints of %s exclude"
+                                        .formatted(volume, node.name(), services))
+                        .withDetail(
+                                "nothing was changed. Claim the volume where it is, then move it to a node that they allow")
+                        .withRemedy(claimCommand(volume, node));
+            }
+        }
+    }
+
+    private static String claimCommand(String volume, PlannedNode node) {
+        return "belt volume move --no-copy " + volume + " " + node.name();
+    }
+
+    /// A problem that exists already must not block other changes.
+    private boolean isDeployed(VolumeGroup group) {
+        return state.claims().keySet().containsAll(group.volumes())
+                && group.services().stream()
+                        .allMatch(service ->
+                                state.findService(service.service())
+                                        .filter(live -> live.used().containsAll(service.used()))
+                                        .isPresent());
+    }
+
+    /// A service that was renamed in the file must not start next to the service with its old name.
+    ///
+    /// @param others the services that the deployment leaves as they are
+    void requireNoPredecessor(
+            ServiceVolumes service, ServiceVolumes.Mount mount, List<ServiceVolumes> others) {
+        String stack = service.spec().text("Labels", StackSpec.LABEL);
+        if (stack.isEmpty() || state.findService(service.service()).isPresent()) {
+            return;
+        }
+        for (ServiceVolumes other : others) {
+            if (LiveStack.belongs(other.spec().textMap("Labels"), stack)
+                    && !other.isJob()
+                    && other.maxTasks() > 0
+                    && other.mounts().contains(mount)) {
+                throw new BeltException.Refused(
+                                StackProblem.CLAIM,
+                                "service %s would write volume %s together with %s, which is no longer in the file"
+                                        .formatted(
+                                                service.service(), mount.volume(), other.service()))
+                        .withDetail(
+                                "nothing was changed. If the service was renamed, deploy with --prune or remove the old one; if both may write, set x-belt: {overlap: true} on the volume")
+                        .withRemedy("belt service rm " + other.service());
+            }
+        }
+    }
+
+    /// The leader refuses this too, but only when the deployment reaches the service.
+    ///
+    /// @param all the services after the deployment
+    void requireSingleWriter(ServiceVolumes service, String volume, Stream<ServiceVolumes> all) {
+        if (service.spec().has("Labels", ClaimRequest.MARK)
+                && service.maxTasks() > 1
+                && !ServiceVolumes.isPerSlot(volume)
+                && state.findService(service.service())
+                        .filter(live -> live.maxTasks() == 1)
+                        .isPresent()
+                && all.filter(other -> !other.service().equals(service.service()) && !other.isJob())
+                        .flatMap(other -> other.mounts().stream())
+                        .noneMatch(mount -> mount.writable() && mount.volume().equals(volume))) {
+            throw new BeltException.Refused(
+                            StackProblem.CLAIM,
+                            "several replicas of %s would write volume %s at the same time, which corrupts a database"
+                                    .formatted(service.service(), volume))
+                    .withDetail(
+                            "nothing was changed. If they may share the files, set x-belt: {overlap: true} on the volume; if it is a cache, set x-belt: {claim: false}");
+        }
+    }
+
+    /// Warns when a directory gets another volume, as after a volume was renamed in the file.
+    Stream<String> replacedVolumes(ServiceVolumes service) {
+        return state.findService(service.service()).stream()
+                .flatMap(live -> live.mounts().stream())
+                .filter(old -> state.isClaimed(old.volume()) && !service.mounts(old.volume()))
+                .flatMap(old ->
+                        service.mounts().stream()
+                                .filter(mount -> mount.target().equals(old.target()))
+                                .map(mount ->
+                                        "%s will no longer see its data in %s: volume %s replaces %s, which is kept"
+                                                .formatted(
+                                                        service.service(),
+                                                        old.target(),
+                                                        mount.volume(),
+                                                        old.volume())));
+    }
+}

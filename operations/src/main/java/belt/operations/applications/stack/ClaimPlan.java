@@ -1,0 +1,196 @@
+package belt.operations.applications.stack;
+
+import belt.client.ClusterClient;
+import belt.client.JsonObject;
+import belt.operations.applications.relocation.ServiceVolumes;
+import belt.operations.applications.relocation.VolumeGroup;
+import belt.operations.workspace.invocation.Risks;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a deployment does to claims. Changes nothing.
+///
+/// @param specs the services by name, with their default claims
+/// @param steps to carry out before services are created or updated
+/// @param notices warnings for the operator
+public record ClaimPlan(
+        Map<String, JsonObject> specs, List<StackStep> steps, List<String> notices) {
+    /// @throws BeltException.Refused see {@link ClaimChecks}
+    public static ClaimPlan of(StackSpec stack, VolumeState state, StackPlan.Leftovers leftovers) {
+        return of(
+                new StackVolumes(stack.name(), stack.compose())
+                        .request(stack.services(), state, leftovers),
+                state);
+    }
+
+    /// @throws BeltException.Refused see {@link ClaimChecks}
+    public static ClaimPlan of(ClaimRequest request, VolumeState state) {
+        var defaults = new DefaultClaims(request, state);
+        return plan(request, defaults.services(), defaults.notices(), state);
+    }
+
+    /// For a service that is created or updated on its own, without default claims.
+    ///
+    /// @throws BeltException.Refused see {@link ClaimChecks}
+    public static ClaimPlan ofService(ClusterClient manager, JsonObject spec) {
+        List<ServiceVolumes> services = List.of(new ServiceVolumes(spec));
+        return plan(
+                new ClaimRequest(services, Set.of(), Set.of(), Set.of(), Set.of(), ""),
+                services,
+                List.of(),
+                services.getFirst().used().isEmpty()
+                        ? VolumeState.EMPTY
+                        : VolumeState.read(manager, manager.services(), List.of(spec)));
+    }
+
+    private static ClaimPlan plan(
+            ClaimRequest request,
+            List<ServiceVolumes> services,
+            List<String> unclaimed,
+            VolumeState state) {
+        var steps = new ArrayList<StackStep>();
+        var notices = new ArrayList<>(unclaimed);
+        var claimed = new TreeSet<String>();
+        for (String name :
+                services.stream()
+                        .flatMap(each -> each.used().stream())
+                        .distinct()
+                        .sorted()
+                        .toList()) {
+            if (services.stream().anyMatch(each -> each.lists(name))) {
+                claimed.add(name);
+            } else if (request.releases(name, state)) {
+                state.claimsOf(name).forEach(claim -> steps.add(new StackStep.ReleaseClaim(claim)));
+            } else if (state.isClaimed(name)) {
+                claimed.add(name);
+                if (request.optedOut().contains(name)) {
+                    notices.add(
+                            "volume "
+                                    + name
+                                    + " remains claimed: a service outside this file claims it");
+                }
+            }
+        }
+        var checks = new ClaimChecks(state);
+        claimed.forEach(checks::requireSingleCopy);
+        for (VolumeGroup group :
+                VolumeGroup.partition(
+                        claimed.stream().filter(name -> !ServiceVolumes.isPerSlot(name)).toList(),
+                        services)) {
+            checks.requireCommonNode(group);
+            if (group.needsSeveralNodes(state.nodes())) {
+                notices.add(
+                        "the claim on %s keeps all tasks of %s on one node, but no node can run them all"
+                                .formatted(
+                                        String.join(", ", group.volumes()),
+                                        String.join(", ", group.serviceNames())));
+            }
+            group.volumes().forEach(name -> steps.add(step(name, group, state)));
+        }
+        claimed.stream()
+                .filter(ServiceVolumes::isPerSlot)
+                .forEach(name ->
+                        steps.add(
+                                step(name, VolumeGroup.around(name, List.of(), services), state)));
+        var specs = new LinkedHashMap<String, JsonObject>();
+        for (ServiceVolumes service : services) {
+            specs.put(service.service(), service.spec());
+            List<ServiceVolumes.Mount> exclusive =
+                    service.mounts().stream()
+                            .filter(mount ->
+                                    !service.isGlobal()
+                                            && !service.isJob()
+                                            && mount.writable()
+                                            && claimed.contains(mount.volume())
+                                            && !service.allowsOverlap(mount.volume()))
+                            .toList();
+            exclusive.forEach(
+                    mount -> checks.requireNoPredecessor(service, mount, request.others(state)));
+            exclusive.forEach(mount ->
+                    checks.requireSingleWriter(
+                            service,
+                            mount.volume(),
+                            Stream.concat(services.stream(), request.others(state).stream())));
+            checks.replacedVolumes(service).forEach(notices::add);
+            if (!exclusive.isEmpty() && startsFirst(service)) {
+                String volume = exclusive.getFirst().volume();
+                if (state.enforcesClaims()) {
+                    steps.add(new StackStep.StopFirst(service.service(), volume));
+                } else {
+                    notices.add(
+                            "a start-first update of %s runs two tasks on volume %s, and a manager is too old to prevent it: belt upgrade"
+                                    .formatted(service.service(), volume));
+                }
+            }
+        }
+        return new ClaimPlan(specs, steps, notices);
+    }
+
+    private static boolean startsFirst(ServiceVolumes service) {
+        return Stream.of("UpdateConfig", "RollbackConfig")
+                .anyMatch(config -> service.spec().text(config, "Order").equals("start-first"));
+    }
+
+    private static StackStep step(String name, VolumeGroup group, VolumeState state) {
+        String users =
+                group.services().stream()
+                        .filter(each -> each.uses(name))
+                        .map(each ->
+                                each.maxTasks() > 1 && !ServiceVolumes.isPerSlot(name)
+                                        ? "all replicas of " + each.service()
+                                        : each.service())
+                        .sorted()
+                        .collect(Collectors.joining(", "));
+        if (state.isClaimed(name)) {
+            List<String> nodes =
+                    state.claimsOf(name).stream()
+                            .map(claim ->
+                                    claim.hostname()
+                                            + (state.findNode(claim.nodeId()).isEmpty()
+                                                    ? " (which has left the cluster)"
+                                                    : ""))
+                            .distinct()
+                            .toList();
+            return new StackStep.Keep(
+                    "claim",
+                    name,
+                    "keeps "
+                            + users
+                            + (nodes.isEmpty() ? " with the data" : " on " + Risks.named(nodes)));
+        }
+        return new StackStep.Claim(
+                name,
+                "keeps "
+                        + users
+                        + state.holders(name).stream()
+                                .findFirst()
+                                .map(node -> " on " + node.name())
+                                .orElse(" with the data"),
+                group);
+    }
+
+    /// A stack with these services.
+    public StackSpec applyTo(StackSpec stack) {
+        return new StackSpec(stack.name(), stack.compose(), stack.networks(), stack.files(), specs);
+    }
+
+    /// A stack's plan with these steps before the first service that is created or updated.
+    public StackPlan addTo(StackPlan plan) {
+        var all = new ArrayList<>(plan.steps());
+        long before =
+                all.stream()
+                        .takeWhile(step ->
+                                !(step instanceof StackStep.CreateService
+                                        || step instanceof StackStep.UpdateService
+                                        || step instanceof StackStep.Await))
+                        .count();
+        all.addAll((int) before, steps);
+        return new StackPlan(plan.stack(), all);
+    }
+}

@@ -1,0 +1,154 @@
+package belt.operations.applications.stack;
+
+import belt.client.JsonObject;
+import belt.client.ServiceDocument;
+import belt.core.ClaimLabel;
+import belt.operations.applications.relocation.ServiceVolumes;
+import belt.operations.applications.relocation.VolumeGroup;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Decides which volumes are claimed although the file does not ask for it, and adds them to the services' labels.
+final class DefaultClaims {
+    private final VolumeState state;
+    private final ClaimRequest request;
+    private final Set<String> defaults = new TreeSet<>();
+    private final List<String> notices = new ArrayList<>();
+
+    DefaultClaims(ClaimRequest request, VolumeState state) {
+        this.state = state;
+        this.request = request;
+        var claimed = new TreeSet<String>();
+        request.services().forEach(each -> claimed.addAll(each.listed()));
+        // existing claims come first: they limit what else can be claimed
+        List<String> candidates =
+                request.services().stream()
+                        .flatMap(each -> each.used().stream())
+                        .distinct()
+                        .filter(name ->
+                                !claimed.contains(name) && !request.optedOut().contains(name))
+                        .sorted(
+                                Comparator.comparing((String name) -> !state.isClaimed(name))
+                                        .thenComparing(name -> name))
+                        .toList();
+        for (String name : candidates) {
+            if (shouldClaim(name, claimed)) {
+                claimed.add(name);
+                defaults.add(name);
+            }
+        }
+    }
+
+    /// Warnings about data volumes that remain unclaimed.
+    List<String> notices() {
+        return List.copyOf(notices);
+    }
+
+    /// The requested services with the default claims in their labels.
+    List<ServiceVolumes> services() {
+        return request.services().stream().map(this::labelled).toList();
+    }
+
+    private ServiceVolumes labelled(ServiceVolumes service) {
+        List<String> own = service.used().stream().filter(defaults::contains).sorted().toList();
+        if (own.isEmpty()) {
+            return service;
+        }
+        String all =
+                Stream.concat(service.listed().stream(), own.stream())
+                        .sorted()
+                        .collect(Collectors.joining(","));
+        return new ServiceVolumes(
+                JsonObject.of(service.spec().members())
+                        .put(all, "Labels", ClaimLabel.NAME)
+                        .put(String.join(",", own), "Labels", ClaimLabel.DEFAULT));
+    }
+
+    private boolean shouldClaim(String name, Set<String> claimed) {
+        List<ServiceVolumes> users =
+                request.services().stream().filter(each -> each.mounts(name)).toList();
+        List<ServiceVolumes.Mount> mounts =
+                users.stream()
+                        .flatMap(each -> each.mounts().stream())
+                        .filter(mount -> mount.volume().equals(name))
+                        .toList();
+        if (!mounts.stream().allMatch(ServiceVolumes.Mount::plain)) {
+            return false;
+        }
+        boolean enabled =
+                users.stream().allMatch(each -> request.claiming().contains(each.service()));
+        if (enabled && state.isClaimed(name)) {
+            return true;
+        }
+        boolean cache =
+                users.size() == 1
+                        && users.getFirst().maxTasks() > 1
+                        && !ServiceVolumes.isPerSlot(name);
+        if (cache || mounts.stream().noneMatch(ServiceVolumes.Mount::writable)) {
+            return false;
+        }
+        Optional<String> obstacle =
+                enabled
+                        ? findObstacle(name, users, claimed)
+                        : Optional.of("its services were first deployed without default claims");
+        boolean staysClaimed =
+                state.enforcesClaims() && state.isClaimed(name) && !request.releases(name, state);
+        boolean pinned = users.size() == 1 && isPinned(users.getFirst());
+        if (obstacle.isPresent() && !staysClaimed && !pinned) {
+            notices.add(
+                    "volume %s is not claimed, because %s: a task on another node finds it empty. %s"
+                            .formatted(name, obstacle.get(), request.advice()));
+        }
+        return obstacle.isEmpty();
+    }
+
+    private Optional<String> findObstacle(
+            String name, List<ServiceVolumes> users, Set<String> claimed) {
+        if (!state.supportsClaims()) {
+            return Optional.of("a manager is too old for claims (belt upgrade)");
+        }
+        Optional<ServiceVolumes> other =
+                Stream.concat(
+                                users.stream().filter(ServiceVolumes::isGlobal),
+                                request.others(state).stream().filter(each -> each.mounts(name)))
+                        .findFirst();
+        if (other.isPresent()) {
+            return Optional.of("service " + other.get().service() + " mounts it without a claim");
+        }
+        if (request.external().contains(name)
+                && state.reported().stream()
+                        .noneMatch(each -> ServiceVolumes.matches(name, each))) {
+            return Optional.of("it is external and no node has reported it as a local volume");
+        }
+        if (ServiceVolumes.isPerSlot(name)) {
+            return Optional.empty();
+        }
+        if (users.size() == 1) {
+            // a cache whose service is scaled down to one replica
+            boolean spread =
+                    state.holders(name).size() > 1
+                            && state.services().stream().anyMatch(each -> each.mounts(name));
+            return spread ? Optional.of("it has copies on several nodes") : Optional.empty();
+        }
+        VolumeGroup group =
+                VolumeGroup.around(
+                        name,
+                        claimed.stream().filter(each -> !ServiceVolumes.isPerSlot(each)).toList(),
+                        request.services());
+        return group.needsSeveralNodes(state.nodes())
+                ? Optional.of("no single node can run " + String.join(", ", group.serviceNames()))
+                : Optional.empty();
+    }
+
+    private static boolean isPinned(ServiceVolumes service) {
+        return new ServiceDocument(service.spec())
+                .constraints().stream()
+                        .anyMatch(rule -> rule.matches("\\s*node\\.(id|hostname)\\s*==.*"));
+    }
+}

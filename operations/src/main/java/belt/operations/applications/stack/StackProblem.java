@@ -1,0 +1,32 @@
+package belt.operations.applications.stack;
+
+import belt.core.ProblemCode;
+
+/// Reasons why a stack does not match its files.
+public enum StackProblem implements ProblemCode {
+    NOT_THERE("stack.not-there", "Make what the message names, or take external: true out"),
+    CONTENT("stack.content-changed", "Give it another name in the file"),
+    NO_ROUTES("stack.routes-unsupported", "Upgrade beltd on the managers: belt upgrade"),
+    AUTOSCALE("stack.autoscale", "Correct that key below autoscale in the service's x-belt"),
+    CLAIM("stack.claim-refused", "Run the command that the message names, then deploy again"),
+    NOTHING("stack.no-such-stack", "Run belt stack ls to see the stacks"),
+    LOGIN("stack.no-registry-login", "Log in with docker login, or leave --with-registry-auth out");
+
+    private final String id;
+    private final String fix;
+
+    StackProblem(String id, String fix) {
+        this.id = id;
+        this.fix = fix;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public String fix() {
+        return fix;
+    }
+}

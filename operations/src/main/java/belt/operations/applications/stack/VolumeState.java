@@ -1,0 +1,160 @@
+package belt.operations.applications.stack;
+
+import belt.client.ClaimSummary;
+import belt.client.ClusterClient;
+import belt.client.JsonObject;
+import belt.client.NodeSummary;
+import belt.client.ServiceField;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.core.ClaimLabel;
+import belt.core.NaturalOrder;
+import belt.model.LocalVolume;
+import belt.model.NodeVolumes;
+import belt.operations.applications.relocation.PlannedNode;
+import belt.operations.applications.relocation.ServiceVolumes;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The part of a cluster's state that determines which volumes a deployment claims.
+///
+/// @param services all services of the cluster
+/// @param claims by volume name
+/// @param copies for each volume, the ids of the nodes that have data in it or use it
+/// @param reported the volumes that a node has reported to be on its own disk
+public record VolumeState(
+        List<PlannedNode> nodes,
+        List<ServiceVolumes> services,
+        Map<String, ClaimSummary> claims,
+        Map<String, Set<String>> copies,
+        Set<String> reported) {
+    /// A cluster that does not exist yet.
+    public static final VolumeState EMPTY =
+            new VolumeState(List.of(), List.of(), Map.of(), Map.of(), Set.of());
+
+    /// @param specs the services to deploy; only their volumes are looked for
+    public static VolumeState read(
+            ClusterClient manager, List<ServiceSummary> services, Collection<JsonObject> specs) {
+        List<ServiceVolumes> live =
+                services.stream().map(each -> new ServiceVolumes(each.spec())).toList();
+        List<String> names =
+                specs.stream().flatMap(spec -> new ServiceVolumes(spec).used().stream()).toList();
+        if (names.isEmpty()) {
+            return new VolumeState(List.of(), live, Map.of(), Map.of(), Set.of());
+        }
+        List<NodeSummary> nodes = manager.nodes();
+        var claims = new TreeMap<String, ClaimSummary>();
+        manager.claims().forEach(claim -> claims.put(claim.volume(), claim));
+        var reported = new HashSet<String>();
+        var copies = new TreeMap<String, Set<String>>();
+        List<String> unclaimed = names.stream().filter(name -> !claims.containsKey(name)).toList();
+        if (!unclaimed.isEmpty()) {
+            Map<String, NodeVolumes> reports = manager.reportedVolumes();
+            reports.forEach((node, report) -> {
+                for (LocalVolume volume : report.volumes()) {
+                    reported.add(volume.name());
+                    if (!volume.empty() && !volume.superseded()) {
+                        copies.computeIfAbsent(volume.name(), _ -> new HashSet<>()).add(node);
+                    }
+                }
+            });
+            for (ServiceSummary service : services) {
+                if (unclaimed.stream().anyMatch(new ServiceVolumes(service.spec())::uses)) {
+                    addRunning(manager, service, copies);
+                }
+            }
+            Set<String> ids = nodes.stream().map(NodeSummary::id).collect(Collectors.toSet());
+            copies.values().forEach(holders -> holders.retainAll(ids));
+        }
+        return new VolumeState(
+                nodes.stream().map(PlannedNode::of).toList(), live, claims, copies, reported);
+    }
+
+    /// Reports lag behind tasks, and older nodes send none.
+    private static void addRunning(
+            ClusterClient manager, ServiceSummary service, Map<String, Set<String>> copies) {
+        for (TaskSummary task : manager.tasks(Map.of("service", List.of(service.id())))) {
+            var volumes =
+                    new ServiceVolumes(
+                            service.spec()
+                                    .put(task.document().object("Spec"), ServiceField.task()));
+            for (ServiceVolumes.Mount mount : volumes.mounts()) {
+                if (task.running() && mount.plain()) {
+                    copies.computeIfAbsent(
+                                    ClaimLabel.filled(mount.volume(), "", task.slot()),
+                                    _ -> new HashSet<>())
+                            .add(task.nodeId());
+                }
+            }
+        }
+    }
+
+    /// This state with the machines that are about to join.
+    public VolumeState withJoining(List<PlannedNode> machines) {
+        Set<String> known = nodes.stream().map(PlannedNode::name).collect(Collectors.toSet());
+        return new VolumeState(
+                Stream.concat(
+                                nodes.stream(),
+                                machines.stream().filter(each -> !known.contains(each.name())))
+                        .toList(),
+                services,
+                claims,
+                copies,
+                reported);
+    }
+
+    /// Claims and routes were released together, and only the latter show in a node's description.
+    boolean supportsClaims() {
+        return managers().allMatch(NodeSummary::knowsRoutes);
+    }
+
+    /// Whether a stored claim binds services without the label, and keeps a task and its replacement apart.
+    boolean enforcesClaims() {
+        return managers().allMatch(NodeSummary::knowsVolumes);
+    }
+
+    private Stream<NodeSummary> managers() {
+        return nodes.stream()
+                .flatMap(node -> Stream.ofNullable(node.present()))
+                .filter(NodeSummary::manager);
+    }
+
+    Optional<ServiceVolumes> findService(String name) {
+        return services.stream().filter(each -> each.service().equals(name)).findFirst();
+    }
+
+    Optional<PlannedNode> findNode(String id) {
+        return nodes.stream().filter(node -> node.key().equals(id)).findFirst();
+    }
+
+    /// @param name may contain the slot template
+    List<ClaimSummary> claimsOf(String name) {
+        return claims.values().stream()
+                .filter(claim -> ServiceVolumes.matches(name, claim.volume()))
+                .toList();
+    }
+
+    /// Whether a volume has a stored claim, or gets one when its first task is placed.
+    boolean isClaimed(String name) {
+        return !claimsOf(name).isEmpty() || services.stream().anyMatch(each -> each.lists(name));
+    }
+
+    /// The node of a volume's claim; without a claim, the nodes that have a copy.
+    List<PlannedNode> holders(String volume) {
+        ClaimSummary claim = claims.get(volume);
+        Set<String> ids =
+                claim == null ? copies.getOrDefault(volume, Set.of()) : Set.of(claim.nodeId());
+        return ids.stream()
+                .flatMap(id -> findNode(id).stream())
+                .sorted(Comparator.comparing(PlannedNode::name, NaturalOrder.INSTANCE))
+                .toList();
+    }
+}

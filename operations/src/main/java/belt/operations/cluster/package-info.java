@@ -1,5 +1,0 @@
-/// A cluster as operations work on it: its provider, its credentials, its keys.
-@NullMarked
-package belt.operations.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// What a `belt.yaml` asks for, and its reader.
-@NullMarked
-package belt.operations.clusterfile;
-
-import org.jspecify.annotations.NullMarked;

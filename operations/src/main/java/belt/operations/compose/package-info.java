@@ -1,5 +1,0 @@
-/// Compose files: what a stack consists of, read into one long form. Knows no cluster.
-@NullMarked
-package belt.operations.compose;
-
-import org.jspecify.annotations.NullMarked;

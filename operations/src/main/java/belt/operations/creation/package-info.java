@@ -1,5 +1,0 @@
-/// Making machines with a journal: each requested machine is recorded and found again, whatever fails.
-@NullMarked
-package belt.operations.creation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Named accounts at providers, and where their secrets come from.
-@NullMarked
-package belt.operations.credential;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,86 @@
+package belt.operations.data.backup;
+
+import belt.core.BeltException;
+import belt.core.Secret;
+import belt.operations.workspace.credential.SecretSource;
+import belt.operations.workspace.invocation.Invocation;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// The passphrase of a backup: from where `BELT_BACKUP_PASSPHRASE` says, else typed on the terminal.
+final class BackupPassphrase {
+    private static final String VARIABLE = "BELT_BACKUP_PASSPHRASE";
+    private static final int MIN_LENGTH = 8;
+
+    private final Invocation invocation;
+
+    BackupPassphrase(Invocation invocation) {
+        this.invocation = invocation;
+    }
+
+    /// For a new backup; typed twice.
+    Secret choose() throws InterruptedException {
+        Secret chosen =
+                find(
+                        "Passphrase for the backup, at least " + MIN_LENGTH + " characters:",
+                        BackupPassphrase::longEnough);
+        if (invocation.environment().variable(VARIABLE).isEmpty()) {
+            find("The same passphrase again:", chosen::equals);
+        }
+        return chosen;
+    }
+
+    /// The one of an existing backup.
+    Secret of(BackupFile backup) throws InterruptedException {
+        return find("Passphrase of the backup:", backup::opensWith);
+    }
+
+    /// The one of an existing backup; empty if the operator would have to type it.
+    Optional<Secret> known(BackupFile backup) throws InterruptedException {
+        return invocation.environment().variable(VARIABLE).isPresent()
+                ? Optional.of(of(backup))
+                : Optional.empty();
+    }
+
+    private Secret find(String question, Predicate<Secret> right) throws InterruptedException {
+        Optional<String> source = invocation.environment().variable(VARIABLE);
+        if (source.isPresent()) {
+            Secret given =
+                    SecretSource.parse(VARIABLE, source.get())
+                            .fetch(invocation.environment(), VARIABLE);
+            if (!right.test(given)) {
+                String named = "the passphrase that " + VARIABLE + " names is ";
+                throw longEnough(given)
+                        ? refused(named + "not the right one")
+                                .withRemedy("name the passphrase with which the backup was made")
+                        : refused(named + "too short")
+                                .withRemedy(
+                                        "name a passphrase of at least "
+                                                + MIN_LENGTH
+                                                + " characters");
+            }
+            return given;
+        }
+        try {
+            return invocation
+                    .prompt()
+                    .secret(question, right)
+                    .orElseThrow(() -> refused("the right passphrase was not typed"));
+        } catch (BeltException.Refused e) {
+            throw e.code() == BackupProblem.PASSPHRASE
+                    ? e
+                    : refused(
+                            "the backup needs a passphrase: there is no terminal on which to ask, and "
+                                    + VARIABLE
+                                    + " is not set");
+        }
+    }
+
+    private static boolean longEnough(Secret passphrase) {
+        return passphrase.reveal().length() >= MIN_LENGTH;
+    }
+
+    private static BeltException refused(String why) {
+        return new BeltException.Refused(BackupProblem.PASSPHRASE, why);
+    }
+}

@@ -1,0 +1,222 @@
+package belt.operations.data.volume;
+
+import belt.client.BackupSummary;
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.model.VolumeIdentity;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The state of a volume's backups, from their stored results and the tasks of their job.
+///
+/// @param snapshot the last good snapshot of the volume's present data; empty if there is none, or an older node took it
+/// @param time when the last good backup was made
+/// @param problem a sentence for the operator; empty if there is nothing to attend to
+public record BackupHealth(
+        String volume,
+        String job,
+        State state,
+        String snapshot,
+        Optional<Instant> time,
+        Optional<Instant> checkedAt,
+        String problem) {
+    /// How long after its scheduled time a backup is expected to have succeeded.
+    private static final Duration GRACE = Duration.ofHours(1);
+
+    public enum State {
+        NONE,
+        OK,
+        RUNNING,
+        PENDING,
+        OVERDUE,
+        FAILED,
+        DAMAGED;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// @return by name, for the volumes that have a backup job
+    public static Map<String, BackupHealth> of(
+            ClusterClient manager, List<ClaimedVolume> volumes, Instant now) {
+        var all = new TreeMap<String, BackupHealth>();
+        List<ClaimedVolume> backedUp =
+                volumes.stream()
+                        .filter(each -> BackupJob.find(each.services(), each.name()).isPresent())
+                        .toList();
+        List<BackupSummary> stored = backedUp.isEmpty() ? List.of() : manager.volumeBackups();
+        for (ClaimedVolume volume : backedUp) {
+            BackupJob job = BackupJob.find(volume.services(), volume.name()).orElseThrow();
+            all.put(
+                    volume.name(),
+                    of(
+                            job,
+                            volume.claim().identity(),
+                            stored.stream()
+                                    .filter(each -> each.volume().equals(volume.name()))
+                                    .filter(_ ->
+                                            volume.node()
+                                                    .map(NodeSummary::knowsVolumes)
+                                                    .orElse(true))
+                                    .findFirst(),
+                            manager.tasks(Map.of("service", List.of(job.service().id()))),
+                            now));
+        }
+        return all;
+    }
+
+    static BackupHealth of(
+            BackupJob job,
+            @Nullable VolumeIdentity identity,
+            Optional<BackupSummary> stored,
+            List<TaskSummary> tasks,
+            Instant now) {
+        BackupSummary result =
+                stored.filter(each -> each.repository().equals(job.settings().repository()))
+                        .orElse(BackupSummary.NONE);
+        boolean sameData =
+                identity == null
+                        || result.dataSet().isEmpty()
+                        || result.dataSet().equals(identity.id());
+        // Older nodes store no results.
+        Optional<Instant> time =
+                stored.isPresent()
+                        ? result.time()
+                        : tasks.stream()
+                                .filter(task -> task.state().word().equals("complete"))
+                                .map(task -> task.state().since())
+                                .max(Comparator.naturalOrder());
+        Optional<TaskSummary> last =
+                tasks.stream()
+                        .max(Comparator.comparing(TaskSummary::createdAt))
+                        .filter(task -> time.filter(task.state().since()::isBefore).isEmpty());
+        String phase = last.map(task -> task.state().word()).orElse("");
+        String taskError = last.map(task -> task.state().error()).orElse("");
+        Optional<Instant> missed =
+                job.service()
+                        .schedule()
+                        .map(schedule ->
+                                schedule.after(
+                                        time.orElseGet(() ->
+                                                Instant.parse(
+                                                        job.service()
+                                                                .document()
+                                                                .text("CreatedAt")))))
+                        .filter(due -> due.plus(GRACE).isBefore(now));
+        String name = job.volume();
+        BiFunction<State, String, BackupHealth> health =
+                (state, problem) ->
+                        new BackupHealth(
+                                name,
+                                job.service().name(),
+                                state,
+                                sameData ? "%.8s".formatted(result.snapshot()) : "",
+                                time.filter(_ -> sameData)
+                                        .map(each -> each.truncatedTo(ChronoUnit.SECONDS)),
+                                result.checkedAt(),
+                                problem);
+        if (result.damaged()) {
+            return health.apply(State.DAMAGED, "the backup repository of " + name + " is damaged");
+        }
+        if (phase.matches("failed|rejected") || !result.error().isEmpty()) {
+            return health.apply(
+                    State.FAILED,
+                    "the last backup of "
+                            + name
+                            + " failed: "
+                            + (phase.matches("failed|rejected") ? taskError : result.error()));
+        }
+        if (phase.equals("pending") && !taskError.isEmpty()) {
+            return health.apply(
+                    State.PENDING, "the backup of " + name + " cannot start: " + taskError);
+        }
+        if (missed.isPresent()) {
+            return health.apply(
+                    State.OVERDUE,
+                    "the backup of "
+                            + name
+                            + " that was due at "
+                            + missed.get()
+                            + (phase.equals("running") ? " is still running" : " was not made"));
+        }
+        return health.apply(
+                phase.equals("running")
+                        ? State.RUNNING
+                        : time.isPresent() && sameData ? State.OK : State.NONE,
+                result.pruneError().isEmpty()
+                        ? ""
+                        : "expired snapshots of "
+                                + name
+                                + " were not removed: "
+                                + result.pruneError());
+    }
+
+    /// The lines of `belt why` about the backups of a service's volumes.
+    public static List<String> explain(
+            ClusterClient manager,
+            List<ServiceSummary> services,
+            ServiceSummary service,
+            Instant now) {
+        if (BackupJob.list(services).isEmpty()) {
+            return List.of();
+        }
+        return of(
+                        manager,
+                        ClaimedVolume.list(manager).stream()
+                                .filter(each -> each.claim().holds(service))
+                                .toList(),
+                        now)
+                .values()
+                .stream()
+                .flatMap(each -> Stream.of(each.problem, each.lastGood()))
+                .filter(line -> !line.isEmpty())
+                .toList();
+    }
+
+    private String lastGood() {
+        return time.map(at ->
+                        "the last good backup of "
+                                + volume
+                                + " is from "
+                                + at
+                                + (snapshot.isEmpty() ? "" : ", snapshot " + snapshot))
+                .orElse("volume " + volume + " has no good backup yet");
+    }
+
+    /// For a table.
+    public String text() {
+        return time.map(Instant::toString).orElse("never")
+                + (state == State.OK || state == State.NONE
+                        ? ""
+                        : (state == State.FAILED ? " (last run " : " (") + state.word() + ")");
+    }
+
+    /// For structured output.
+    public Map<String, Object> data() {
+        return new TreeMap<>(
+                Map.of(
+                        "state",
+                        state.word(),
+                        "snapshot",
+                        snapshot,
+                        "time",
+                        time.map(Instant::toString).orElse(""),
+                        "checked",
+                        checkedAt.map(Instant::toString).orElse(""),
+                        "problem",
+                        problem));
+    }
+}

@@ -1,0 +1,122 @@
+package belt.operations.data.volume;
+
+import belt.client.ClusterClient;
+import belt.client.JsonObject;
+import belt.client.ServiceDocument;
+import belt.client.ServiceField;
+import belt.client.ServiceSummary;
+import belt.core.BeltException;
+import belt.model.backup.BackupSettings;
+import belt.provision.system.PackageManager;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The scheduled job that backs a volume up. As a service it has a schedule, secrets, a log and a place on the volume's node, where beltd does
+/// the work.
+public record BackupJob(ServiceSummary service, BackupSettings settings) {
+    public static final String LABEL = BackupSettings.LABEL;
+
+    public static Optional<BackupJob> find(List<ServiceSummary> services, String volume) {
+        return list(services).stream().filter(job -> job.volume().equals(volume)).findFirst();
+    }
+
+    public static List<BackupJob> list(List<ServiceSummary> services) {
+        return services.stream()
+                .flatMap(service ->
+                        BackupSettings.find(
+                                service.labels(), new ServiceDocument(service.spec()).command())
+                                .map(settings -> new BackupJob(service, settings))
+                                .stream())
+                .toList();
+    }
+
+    /// @throws BeltException.NotFound if the volume has no backup job
+    public static BackupJob require(ClusterClient manager, String volume) {
+        Optional<BackupJob> job = find(manager.services(), volume);
+        if (job.isPresent()) {
+            return job.get();
+        }
+        String name = ClaimedVolume.require(ClaimedVolume.list(manager), volume).name();
+        throw new BeltException.NotFound(
+                        VolumeProblem.NO_BACKUP, "volume " + name + " has no backup job")
+                .withDetail(
+                        "write x-belt: {backup: {repository: …, password: SECRET}} at the volume in the compose file, and deploy it; belt stack deploy --backups-only reaches existing snapshots without starting the application");
+    }
+
+    public String volume() {
+        return settings.volume();
+    }
+
+    /// The job's command, which only nodes of older versions run. Older clients read the volume and the repository from its arguments.
+    public static List<String> commandForOlderNodes(BackupSettings settings) {
+        return List.of(
+                "sh",
+                "-c",
+                script("backup-on-older-node.sh"),
+                "backup-on-older-node",
+                settings.volume(),
+                settings.repository(),
+                settings.service(),
+                settings.before(),
+                Long.toString(settings.beforeTimeout().toSeconds()));
+    }
+
+    List<String> restoreCommandForOlderNodes(String snapshot, String directory) {
+        return List.of(
+                "sh",
+                "-c",
+                script("restore-on-older-node.sh"),
+                "restore",
+                volume(),
+                settings.repository(),
+                snapshot,
+                directory);
+    }
+
+    private static String script(String name) {
+        try (InputStream script =
+                Objects.requireNonNull(BackupJob.class.getResourceAsStream(name))) {
+            return installation() + new String(script.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new BeltException.Bug("cannot read " + name, e);
+        }
+    }
+
+    /// A volume may get to any node, so restic comes with the first run there.
+    private static String installation() {
+        return "command -v restic >/dev/null || (\necho 'installing restic'\ncase $(\n"
+                + PackageManager.search()
+                + ") in\n"
+                + Stream.of(PackageManager.values())
+                        .map(each ->
+                                each.program() + ")\n" + each.install(List.of("restic")) + "\n;;\n")
+                        .collect(Collectors.joining())
+                + "esac\n)\n";
+    }
+
+    /// The name of the secret with the repository's password; empty for other services.
+    public static Optional<String> findPassword(JsonObject spec) {
+        return spec.objects(ServiceField.container("Secrets")).stream()
+                .filter(each ->
+                        spec.has("Labels", LABEL)
+                                && each.text("File", "Name").equals(BackupSettings.PASSWORD))
+                .map(each -> each.text("SecretName"))
+                .findFirst();
+    }
+
+    /// The label that assigns an object to the job's stack.
+    Map<String, String> stackLabels() {
+        var labels = new HashMap<>(service.labels());
+        labels.keySet().retainAll(Set.of("com.docker.stack.namespace"));
+        return labels;
+    }
+}

@@ -1,0 +1,206 @@
+package belt.operations.data.volume;
+
+import belt.client.ClaimSummary;
+import belt.client.ClusterClient;
+import belt.client.LogStream;
+import belt.client.NodeSummary;
+import belt.client.ServiceDocument;
+import belt.client.ServiceField;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.core.CoreProblem;
+import belt.core.RandomId;
+import belt.model.backup.RepositoryRequest;
+import belt.model.backup.SnapshotListing;
+import belt.operations.access.api.ApiChanges;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.Polling;
+import belt.operations.workspace.invocation.Invocation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Works on the repository of a backup job through one-off jobs on a node, because only the cluster has the password.
+public final class BackupRepository {
+    private static final Duration LEFTOVER_AGE = Duration.ofHours(1);
+    private static final Pattern ENDED =
+            Pattern.compile("complete|failed|rejected|shutdown|orphaned");
+
+    private final Invocation invocation;
+    private final Apis apis;
+    private final BackupJob job;
+    private final NodeSummary node;
+
+    /// @throws BeltException.Refused if the node cannot run such a job
+    public BackupRepository(Invocation invocation, Apis apis, BackupJob job, NodeSummary node) {
+        if (!node.knowsVolumes()) {
+            throw tooOld(node);
+        }
+        if (!isUsable(node)) {
+            throw new BeltException.Refused(
+                            VolumeProblem.REPOSITORY,
+                            "node "
+                                    + node.hostname()
+                                    + " cannot open the repository: it is "
+                                    + node.state()
+                                    + " and its availability is "
+                                    + node.availability())
+                    .withRemedy("belt node ls");
+        }
+        this.invocation = invocation;
+        this.apis = apis;
+        this.job = job;
+        this.node = node;
+    }
+
+    static BeltException tooOld(NodeSummary node) {
+        return new BeltException.Refused(
+                        VolumeProblem.REPOSITORY,
+                        "node "
+                                + node.hostname()
+                                + " or a manager runs a version of beltd that is too old for this command")
+                .withDetail("upgrade it, or name another node")
+                .withRemedy("belt upgrade");
+    }
+
+    private static boolean isUsable(NodeSummary node) {
+        return node.ready() && node.availability().equals("active");
+    }
+
+    /// The volume's node if it can run a job, or else another one.
+    public static NodeSummary defaultNode(ClusterClient manager, Optional<ClaimSummary> claim) {
+        return Collections.max(
+                manager.nodes(),
+                Comparator.comparing(BackupRepository::isUsable)
+                        .thenComparing(NodeSummary::knowsVolumes)
+                        .thenComparing(node ->
+                                claim.filter(each -> each.nodeId().equals(node.id())).isPresent()));
+    }
+
+    /// @param wantedId as in {@link RepositoryRequest}
+    public SnapshotListing list(String wantedId) throws InterruptedException {
+        return SnapshotListing.findIn(run(RepositoryRequest.Operation.LIST, List.of(), wantedId))
+                .orElseThrow(() ->
+                        failure(
+                                "the list of snapshots is incomplete; the node's disk may be full"));
+    }
+
+    /// Accepts the repository that is at the job's location now, or creates one.
+    public void startNew() throws InterruptedException {
+        run(RepositoryRequest.Operation.NEW_REPOSITORY, List.of(), "");
+    }
+
+    void fetch(List<RepositoryRequest.Fetch> fetches) throws InterruptedException {
+        run(RepositoryRequest.Operation.FETCH, fetches, "");
+    }
+
+    /// @return the job's log
+    private List<String> run(
+            RepositoryRequest.Operation operation,
+            List<RepositoryRequest.Fetch> fetches,
+            String wantedId)
+            throws InterruptedException {
+        removeLeftovers();
+        var labels = new HashMap<>(job.stackLabels());
+        labels.put(
+                RepositoryRequest.LABEL,
+                new RepositoryRequest(job.settings(), operation, fetches, wantedId).encode());
+        String name = "belt-restic-" + RandomId.next().substring(0, 8);
+        String id =
+                manager()
+                        .createService(
+                                new ServiceDocument(job.service().spec())
+                                        .with(ServiceField.NAME, name)
+                                        .with(ServiceField.LABELS, labels)
+                                        .with(
+                                                ServiceField.CONSTRAINTS,
+                                                List.of("node.id==" + node.id()))
+                                        .withCommand(List.of("false"))
+                                        .json());
+        try {
+            new Polling(invocation)
+                    .require(
+                            "job " + name + " has ended",
+                            CoreProblem.DEADLINE,
+                            () -> {
+                                if (manager()
+                                        .client()
+                                        .requireNode(node.id())
+                                        .state()
+                                        .equals("down")) {
+                                    throw failure("the node is down");
+                                }
+                                return findEnded(id).isPresent();
+                            });
+            TaskSummary task =
+                    findEnded(id).orElseThrow(() -> failure("job " + name + " was removed"));
+            if (!task.state().word().equals("complete")) {
+                throw failure(
+                        task.state().error().isEmpty()
+                                ? "job " + name + " was stopped"
+                                : task.state().error());
+            }
+            return log(manager().client(), task);
+        } catch (BeltException.StillRunning e) {
+            throw failure(e.getMessage() + ", and cancelled it; allow more time with --timeout");
+        } finally {
+            remove(id);
+        }
+    }
+
+    private ApiChanges manager() throws InterruptedException {
+        return apis.changes(apis.manager().client());
+    }
+
+    private Optional<TaskSummary> findEnded(String service) throws InterruptedException {
+        return manager().client().tasks(Map.of("service", List.of(service))).stream()
+                .filter(task -> ENDED.matcher(task.state().word()).matches())
+                .findFirst();
+    }
+
+    static List<String> log(ClusterClient manager, TaskSummary task) {
+        var lines = new ArrayList<String>();
+        try (LogStream log = manager.taskLogs(task.id(), -1, false)) {
+            for (var line = log.next(); line.isPresent(); line = log.next()) {
+                lines.add(line.get().text());
+            }
+        }
+        return lines;
+    }
+
+    /// Removes the jobs of commands that were killed.
+    private void removeLeftovers() throws InterruptedException {
+        Instant limit = invocation.environment().clock().instant().minus(LEFTOVER_AGE);
+        for (ServiceSummary service : manager().client().services()) {
+            if (service.labels().containsKey(RepositoryRequest.LABEL)
+                    && Instant.parse(service.document().text("CreatedAt")).isBefore(limit)
+                    && findEnded(service.id())
+                            .filter(task -> task.state().since().isBefore(limit))
+                            .isPresent()) {
+                remove(service.id());
+            }
+        }
+    }
+
+    private void remove(String service) throws InterruptedException {
+        try {
+            manager().removeService(service);
+        } catch (BeltException e) {
+            invocation.out().warn("job " + service + " was not removed: " + e.getMessage());
+        }
+    }
+
+    private BeltException failure(String reason) {
+        return new BeltException.OperationFailed(
+                        VolumeProblem.REPOSITORY, node.hostname() + ": " + reason)
+                .withRemedy("belt why " + job.service().name());
+    }
+}

@@ -1,0 +1,97 @@
+package belt.operations.data.volume;
+
+import belt.client.ClaimSummary;
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.model.ClaimChange;
+import belt.model.NodeId;
+import belt.operations.Progress;
+import belt.operations.access.api.ApiChanges;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.MachineNodes;
+import belt.operations.applications.relocation.Relocation;
+import belt.operations.applications.service.Convergence;
+import belt.operations.workspace.invocation.Invocation;
+import java.util.List;
+
+/// Assigns default claims to other nodes without their data, after the operator has accepted the loss. If a command is interrupted before
+/// this step, the tasks wait for their old node.
+public record ClaimReassigner(Invocation invocation, Apis apis) {
+    public void run(List<Relocation.Reassignment> reassignments) throws InterruptedException {
+        for (Relocation.Reassignment each : reassignments) {
+            String volumes = String.join(", ", each.volumes());
+            try {
+                apis.changeThroughElections(
+                        "volume " + volumes + " is claimed on " + each.to(),
+                        changes -> reassign(changes, each));
+            } catch (BeltException e) {
+                throw e.withRemedy(
+                        "belt volume move --no-copy "
+                                + each.volumes().getFirst()
+                                + " "
+                                + each.to());
+            }
+        }
+    }
+
+    /// Also waits until the services run again.
+    public void runAndWait(List<Relocation.Reassignment> reassignments)
+            throws InterruptedException {
+        run(reassignments);
+        List<String> services =
+                reassignments.stream()
+                        .flatMap(each -> each.services().stream())
+                        .distinct()
+                        .toList();
+        if (!services.isEmpty()) {
+            new Convergence(invocation, apis).await(services, Progress.NONE, false);
+        }
+    }
+
+    private void reassign(ApiChanges changes, Relocation.Reassignment reassignment) {
+        ClusterClient manager = changes.client();
+        // a volume that has moved since the plan keeps its data
+        List<ClaimSummary> claims =
+                manager.claims().stream()
+                        .filter(claim -> reassignment.volumes().contains(claim.volume()))
+                        .filter(claim -> claim.nodeId().equals(reassignment.from().id()))
+                        .toList();
+        if (claims.isEmpty()) {
+            return;
+        }
+        if (claims.stream().anyMatch(ClaimSummary::moving)) {
+            throw new BeltException.Conflict(
+                    VolumeProblem.IN_USE,
+                    "volume " + claims.getFirst().volume() + " is being moved by another command");
+        }
+        List<NodeSummary> nodes = manager.nodes();
+        NodeSummary target =
+                MachineNodes.find(nodes, reassignment.to())
+                        .orElseGet(() -> manager.requireNode(reassignment.to()));
+        if (nodes.stream().filter(NodeSummary::manager).allMatch(NodeSummary::knowsVolumes)) {
+            changes.putClaims(
+                    claims.stream()
+                            .map(claim ->
+                                    new ClaimChange(
+                                            claim.volume(),
+                                            claim.version(),
+                                            new NodeId(target.id()),
+                                            false,
+                                            null,
+                                            true))
+                            .toList());
+        } else {
+            claims.forEach(claim -> changes.putClaim(claim, target, false));
+        }
+        claims.forEach(claim ->
+                invocation
+                        .out()
+                        .say(
+                                "volume %s is now claimed on %s, without the data from %s"
+                                        .formatted(
+                                                claim.volume(),
+                                                target.hostname(),
+                                                claim.hostname())));
+    }
+}

@@ -1,0 +1,312 @@
+package belt.operations.data.volume;
+
+import belt.client.ClaimSummary;
+import belt.client.JsonObject;
+import belt.core.BeltException;
+import belt.core.ByteSize;
+import belt.model.LocalVolume;
+import belt.model.StagedCopy;
+import belt.model.VolumeIdentity;
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.invocation.Risks;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// One move of the volumes that have to stay together. The source is only read until the target's copies are verified, on disk and
+/// claimed. An instance runs once.
+final class GroupMove {
+    /// A volume that exists on the source.
+    ///
+    /// @param directory on the source
+    /// @param identity of the new copy
+    private record Part(
+            String volume,
+            String directory,
+            DirectorySize size,
+            VolumeIdentity identity,
+            NodeCopies atSource,
+            NodeCopies atTarget) {}
+
+    /// Stays free on the target, for the activation and for its other writers.
+    private static final long RESERVE_BYTES = 64 << 20;
+
+    private final ClusterContext context;
+    private final Apis apis;
+    private final List<ClaimedVolume> group;
+    private final MoveNode source;
+    private final MoveNode target;
+    private final Supplier<Progress> display;
+    private final VolumeHandover handover;
+    private final List<Part> parts = new ArrayList<>();
+    private final List<VolumeTransfer> transfers = new ArrayList<>();
+    private final Map<String, VolumeIdentity> sourceIdentities = new HashMap<>();
+
+    GroupMove(
+            ClusterContext context,
+            List<ClaimedVolume> group,
+            MoveNode source,
+            MoveNode target,
+            Supplier<Progress> display) {
+        this.context = context;
+        this.apis = Apis.of(context);
+        this.group = group;
+        this.source = source;
+        this.target = target;
+        this.display = display;
+        this.handover = new VolumeHandover(context, group, target.node());
+    }
+
+    void run() throws InterruptedException {
+        boolean identities = handover.supportsIdentities();
+        for (ClaimedVolume volume : group) {
+            inspect(volume, identities);
+        }
+        source.installRsync();
+        target.installRsync();
+        try (RsyncLink link = source.offer(parts.stream().map(Part::directory).toList(), target)) {
+            stage(link);
+            precopy();
+            handover.commit(() -> finish(identities));
+        } catch (BeltException e) {
+            discard();
+            throw e.code() == VolumeProblem.COPY_FAILED
+                    ? e.withDetail("its data is whole on " + source.name())
+                    : e;
+        } catch (InterruptedException e) {
+            discard();
+            throw e;
+        }
+        for (Part part : parts) {
+            retire(part);
+        }
+        handover.awaitServices();
+    }
+
+    private void inspect(ClaimedVolume volume, boolean identities) throws InterruptedException {
+        String name = volume.name();
+        requireClaimedCopy(volume);
+        Optional<JsonObject> original = source.findVolume(name);
+        Optional<JsonObject> other = target.findVolume(name);
+        target.requireUnused(name);
+        if (other.isPresent()
+                && !context.prompt().accepts(Risk.DATA_LOSS)
+                && target.hasFiles(other.get().text("Mountpoint"))
+                && (original.isEmpty() || !isEarlierCopy(volume))) {
+            Risks.accept(
+                    context,
+                    target.name()
+                            + " has a volume "
+                            + name
+                            + " with other data, which "
+                            + (original.isEmpty()
+                                    ? "its tasks would use"
+                                    : "is replaced, and deleted after " + RetainedCopy.RETENTION),
+                    Risk.DATA_LOSS);
+        }
+        if (original.isPresent()) { // otherwise no task has created it yet
+            String directory = original.get().text("Mountpoint");
+            Map<String, String> labels = original.get().textMap("Labels");
+            parts.add(
+                    new Part(
+                            name,
+                            directory,
+                            DirectorySize.measure(source.session(), directory),
+                            identities ? handover.nextIdentity(volume) : VolumeIdentity.create(),
+                            source.copies(name, labels),
+                            target.copies(name, labels)));
+        }
+    }
+
+    /// Whether the target has what an earlier move or restore of the same data set left there.
+    private boolean isEarlierCopy(ClaimedVolume volume) {
+        VolumeIdentity claimed = volume.claim().identity();
+        return claimed != null
+                && target.findReported(volume.name())
+                        .map(LocalVolume::identity)
+                        .filter(claimed::isNewerThan)
+                        .isPresent();
+    }
+
+    private void requireClaimedCopy(ClaimedVolume volume) throws InterruptedException {
+        Optional<ClaimMismatch> mismatch =
+                ClaimMismatch.findNow(volume.claim(), apis.manager().client(), source.api());
+        if (mismatch.isPresent()) {
+            throw mismatch.get().refusal(volume.claim());
+        }
+    }
+
+    private void stage(RsyncLink link) throws InterruptedException {
+        long freeBytes = 0;
+        for (Part part : parts) {
+            StagedCopy staged = part.atTarget().stage(part.identity());
+            transfers.add(
+                    new VolumeTransfer(
+                            part.volume(),
+                            link,
+                            transfers.size(),
+                            staged.directory(),
+                            context.interrupts()));
+            freeBytes = staged.freeBytes();
+        }
+        if (!parts.isEmpty()) {
+            requireSpace(
+                    parts.stream().mapToLong(part -> part.size().neededBytes()).sum(), freeBytes);
+        }
+    }
+
+    private void requireSpace(long neededBytes, long freeBytes) {
+        if (neededBytes + RESERVE_BYTES > freeBytes) {
+            throw new BeltException.Refused(
+                            VolumeProblem.CANNOT_MOVE,
+                            "volume "
+                                    + names()
+                                    + " needs "
+                                    + new ByteSize(neededBytes)
+                                    + " plus a reserve of "
+                                    + new ByteSize(RESERVE_BYTES)
+                                    + ", and "
+                                    + target.name()
+                                    + " has "
+                                    + new ByteSize(freeBytes)
+                                    + " free")
+                    .withDetail("retained copies use space too: belt volume ls --retained")
+                    .withRemedy("belt ssh " + target.name() + " df -h");
+        }
+    }
+
+    private void precopy() throws InterruptedException {
+        context.out()
+                .say(
+                        "copying volume "
+                                + names()
+                                + " from "
+                                + source.name()
+                                + " to "
+                                + target.name());
+        try (Progress progress = display.get()) {
+            for (VolumeTransfer transfer : transfers) {
+                transfer.precopy(parts.get(transfer.index()).size(), progress);
+            }
+        }
+    }
+
+    private Map<String, VolumeIdentity> finish(boolean identities) throws InterruptedException {
+        requireIdleSource();
+        try (Progress progress = display.get()) {
+            for (VolumeTransfer transfer : transfers) {
+                transfer.finish(
+                        DirectorySize.measure(
+                                source.session(), parts.get(transfer.index()).directory()),
+                        progress);
+            }
+        }
+        if (!transfers.isEmpty()) {
+            requireSpace(0, target.freeBytes(transfers.getFirst().destination()));
+        }
+        requireIdleSource();
+        for (Part part : parts) {
+            source.findReported(part.volume())
+                    .map(LocalVolume::identity)
+                    .ifPresent(identity -> sourceIdentities.put(part.volume(), identity));
+            part.atTarget().seal(part.identity());
+        }
+        requireSameGroup();
+        if (identities) {
+            return parts.stream().collect(Collectors.toMap(Part::volume, Part::identity));
+        }
+        // The claims cannot name the copies, so these must be in place before the commit.
+        for (Part part : parts) {
+            handover.confirmHold();
+            target.requireUnused(part.volume());
+            part.atTarget().activate(part.identity());
+        }
+        return Map.of();
+    }
+
+    /// A deployment during the move may have given the tasks another volume.
+    private void requireSameGroup() throws InterruptedException {
+        List<ClaimedVolume> all = ClaimedVolume.list(apis.manager().client());
+        String first = group.getFirst().name();
+        for (ClaimedVolume volume : VolumeMove.together(all, ClaimedVolume.require(all, first))) {
+            if (group.stream().noneMatch(each -> each.name().equals(volume.name()))) {
+                throw new BeltException.Conflict(
+                                VolumeProblem.IN_USE,
+                                "the tasks of volume "
+                                        + first
+                                        + " now also use volume "
+                                        + volume.name())
+                        .withRemedy("belt volume move " + first + " " + target.name());
+            }
+        }
+    }
+
+    /// Asks the source itself: the handover does not wait for the tasks of a node that has lost contact with the leader.
+    private void requireIdleSource() throws InterruptedException {
+        for (ClaimedVolume volume : group) {
+            source.requireUnused(volume.name());
+            requireClaimedCopy(volume);
+            if (source.findVolume(volume.name()).isPresent()
+                    != parts.stream().anyMatch(part -> part.volume().equals(volume.name()))) {
+                throw new BeltException.Conflict(
+                                VolumeProblem.IN_USE,
+                                "volume "
+                                        + volume.name()
+                                        + " was created or removed on "
+                                        + source.name()
+                                        + " during the move")
+                        .withRemedy("belt volume move " + volume.name() + " " + target.name());
+            }
+        }
+    }
+
+    private void discard() throws InterruptedException {
+        if (handover.mayHaveCommitted()) {
+            return;
+        }
+        for (Part part : parts) {
+            try {
+                part.atTarget().discard(part.identity());
+            } catch (BeltException e) {
+                context.out().detail(String.valueOf(e.getMessage())); // the node expires it
+            }
+        }
+    }
+
+    private void retire(Part part) throws InterruptedException {
+        try {
+            ClaimSummary claim =
+                    ClaimedVolume.require(
+                                    ClaimedVolume.list(apis.manager().client()), part.volume())
+                            .claim();
+            if (claim.moving() || claim.nodeId().equals(source.node().id())) {
+                return; // another command may be moving it back
+            }
+            source.requireUnused(part.volume());
+            part.atSource().retire(sourceIdentities.get(part.volume()));
+            if (part.atSource() instanceof NodeCopies.Managed) {
+                context.out().say(RetainedCopy.notice(part.volume(), source.name()));
+            }
+        } catch (BeltException e) {
+            context.out()
+                    .warn(
+                            "the old volume "
+                                    + part.volume()
+                                    + " stays on "
+                                    + source.name()
+                                    + ": "
+                                    + e.getMessage());
+        }
+    }
+
+    private String names() {
+        return String.join(", ", group.stream().map(ClaimedVolume::name).toList());
+    }
+}

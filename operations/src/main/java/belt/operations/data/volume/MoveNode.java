@@ -1,0 +1,142 @@
+package belt.operations.data.volume;
+
+import belt.client.ClusterClient;
+import belt.client.JsonObject;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.core.ClusterPorts;
+import belt.model.LocalVolume;
+import belt.operations.access.api.ApiChanges;
+import belt.operations.access.api.Apis;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.provider.Machine;
+import belt.provision.ssh.RemoteCommand;
+import belt.provision.ssh.SshSession;
+import belt.provision.system.PackageManager;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The source or the target of a move.
+record MoveNode(ClusterContext context, NodeSummary node, Machine machine, SshSession session) {
+    String name() {
+        return machine.name();
+    }
+
+    ClusterClient api() {
+        return Apis.of(context).of(machine);
+    }
+
+    /// The volume as the engine describes it.
+    ///
+    /// @throws BeltException.Refused if its data is not in the engine's directory
+    Optional<JsonObject> findVolume(String volume) {
+        Optional<JsonObject> found = api().findVolume(volume);
+        if (found.isPresent()
+                && (!found.get().text("Driver").equals("local")
+                        || !found.get().object("Options").members().isEmpty())) {
+            throw new BeltException.Refused(
+                    VolumeProblem.CANNOT_MOVE,
+                    "volume "
+                            + volume
+                            + " on "
+                            + name()
+                            + " has a driver or options of its own: its data is not in the engine's folder");
+        }
+        return found;
+    }
+
+    Optional<LocalVolume> findReported(String volume) {
+        return api().disk().volumes().flatMap(report -> report.find(volume));
+    }
+
+    boolean hasFiles(String directory) throws InterruptedException {
+        return !session.run(
+                        RemoteCommand.of(
+                                        List.of(
+                                                "find",
+                                                directory,
+                                                "-mindepth",
+                                                "1",
+                                                "-print",
+                                                "-quit"))
+                                .root())
+                .stdout()
+                .isEmpty();
+    }
+
+    long freeBytes(String directory) throws InterruptedException {
+        String[] blocks =
+                session.require(
+                                "read the free space",
+                                RemoteCommand.of(List.of("stat", "-f", "-c", "%a %S", directory))
+                                        .root())
+                        .stdout()
+                        .strip()
+                        .split(" ", 2);
+        return Long.parseLong(blocks[0]) * Long.parseLong(blocks[1]);
+    }
+
+    void requireUnused(String volume) {
+        new VolumeUsers(context, Apis.of(context)).requireNone(machine, volume);
+    }
+
+    NodeCopies copies(String volume, Map<String, String> labels) {
+        ApiChanges changes = Apis.of(context).changes(api());
+        return api().disk().volumes().isPresent()
+                ? new NodeCopies.Managed(changes.disk(volume), volume, labels)
+                : new LegacyCopies(context, session, changes, volume, labels);
+    }
+
+    void installRsync() throws InterruptedException {
+        if (session.run(RemoteCommand.of("command -v rsync").root()).ok()) {
+            return;
+        }
+        PackageManager packages =
+                PackageManager.find(
+                                session.run(RemoteCommand.of(PackageManager.search()).root())
+                                        .stdout()
+                                        .strip())
+                        .orElseThrow(() ->
+                                new BeltException.Refused(
+                                                VolumeProblem.CANNOT_MOVE,
+                                                "a move needs rsync on "
+                                                        + name()
+                                                        + ", which has no known package manager")
+                                        .withRemedy("belt ssh " + name()));
+        context.out().say("installing rsync on " + name());
+        session.require(
+                "install rsync",
+                RemoteCommand.of(packages.install(List.of("rsync")))
+                        .root()
+                        .allowing(Duration.ofMinutes(15)));
+    }
+
+    /// Offers directories to another node: directly if it can connect, otherwise through this machine.
+    RsyncLink offer(List<String> directories, MoveNode target) throws InterruptedException {
+        List<String> addresses =
+                Stream.of(node.address(), machine.network().publicAddress())
+                        .filter(each -> !each.isEmpty())
+                        .distinct()
+                        .toList();
+        boolean sameSite = machine.network().site().equals(target.machine().network().site());
+        var endpoint =
+                new DirectLink.Endpoint(
+                        "", ClusterPorts.PROBES, sameSite ? addresses : addresses.reversed());
+        return DirectLink.open(
+                        session, target.session(), directories, endpoint, context.out()::detail)
+                .orElseGet(() -> {
+                    context.out()
+                            .say(
+                                    target.name()
+                                            + " cannot connect to "
+                                            + name()
+                                            + " on port "
+                                            + endpoint.port()
+                                            + ": the data goes through this machine");
+                    return new RelayedLink(session, target.session(), directories);
+                });
+    }
+}

@@ -1,0 +1,306 @@
+package belt.operations.data.volume;
+
+import belt.client.ClaimSummary;
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.core.CoreProblem;
+import belt.model.LocalVolume;
+import belt.model.VolumeIdentity;
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.NodeSelection;
+import belt.operations.access.api.Polling;
+import belt.operations.applications.service.Convergence;
+import belt.operations.workspace.cluster.ClusterContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The last part of a move or restore: holds the claims of some volumes, waits until their tasks have stopped, runs work, and gives all
+/// claims to the target node in one transaction. An instance runs once.
+public final class VolumeHandover {
+    /// Runs while no task uses the volumes.
+    @FunctionalInterface
+    public interface Work {
+        /// @return the sealed copies on the target, by volume. A volume without one adopts whatever the target has under its name
+        Map<String, VolumeIdentity> run() throws InterruptedException;
+    }
+
+    private final ClusterContext context;
+    private final Apis apis;
+    private final VolumeUsers users;
+    private final List<ClaimedVolume> group;
+    private final NodeSummary target;
+    private @Nullable ClaimHold hold;
+    private boolean mayHaveCommitted;
+    private long heldAtNanos;
+
+    public VolumeHandover(ClusterContext context, List<ClaimedVolume> group, NodeSummary target) {
+        this.context = context;
+        this.apis = Apis.of(context);
+        this.users = new VolumeUsers(context, apis);
+        this.group = List.copyOf(group);
+        this.target = target;
+    }
+
+    /// Whether a claim for the target can name a staged copy, which depends on its version and that of all managers.
+    public boolean supportsIdentities() throws InterruptedException {
+        return apis.manager().client().nodes().stream()
+                .filter(node ->
+                        node.id().equals(target.id())
+                                || node.role().equals("manager")
+                                || node.standing() != null)
+                .allMatch(NodeSummary::knowsVolumes);
+    }
+
+    /// An identity for the copy that is going to replace a volume.
+    public VolumeIdentity nextIdentity(ClaimedVolume volume) throws InterruptedException {
+        return nextIdentity(volume, volume.claim().identity());
+    }
+
+    /// An identity that is newer than every known copy of the volume. After a cluster restore, nodes may be ahead of the claim.
+    ///
+    /// @param origin any identity of the data set; null for a new data set
+    public VolumeIdentity nextIdentity(ClaimedVolume volume, @Nullable VolumeIdentity origin)
+            throws InterruptedException {
+        VolumeIdentity next = origin == null ? VolumeIdentity.create() : origin.nextCopy();
+        return next.after(
+                Stream.concat(
+                        Stream.ofNullable(volume.claim().identity()),
+                        apis.manager().client().reportedVolumes().values().stream()
+                                .flatMap(report ->
+                                        report
+                                                .find(volume.name())
+                                                .map(LocalVolume::identity)
+                                                .stream())));
+    }
+
+    /// If the work fails, the tasks start again where they were. Otherwise this returns when the target has activated the copies, and
+    /// the previous node has retained its own.
+    public void run(Work work) throws InterruptedException {
+        for (ClaimedVolume replaced : commit(work)) {
+            retire(replaced);
+        }
+    }
+
+    /// As {@link #run}, but leaves the previous node's copies in place.
+    ///
+    /// @return the volumes that staged copies have replaced, with their previous claims
+    List<ClaimedVolume> commit(Work work) throws InterruptedException {
+        context.interrupts().check();
+        List<ClaimedVolume> current = readAgain();
+        if (!services().isEmpty()) {
+            context.out()
+                    .say(
+                            "stopping "
+                                    + String.join(", ", services())
+                                    + " for volume "
+                                    + String.join(
+                                            ", ",
+                                            group.stream().map(ClaimedVolume::name).toList()));
+        }
+        Map<String, VolumeIdentity> copies;
+        try (var claims = new ClaimHold(context, apis, current)) {
+            hold = claims;
+            heldAtNanos = System.nanoTime();
+            claims.take();
+            for (ClaimedVolume volume : current) {
+                if (volume.claim().version() != 0 && volume.node().isPresent()) {
+                    users.awaitStopped(volume);
+                }
+            }
+            copies = work.run();
+            for (String volume : copies.keySet()) {
+                users.requireNone(NodeSelection.one(context, target.hostname()), volume);
+            }
+            context.interrupts().check();
+            claims.renew();
+            mayHaveCommitted = true;
+            claims.commit(target, copies);
+        }
+        for (ClaimedVolume volume : current) {
+            VolumeIdentity copy = copies.get(volume.name());
+            if (copy != null) {
+                awaitActivation(volume.name(), copy);
+            }
+        }
+        return current.stream().filter(each -> copies.containsKey(each.name())).toList();
+    }
+
+    /// Whether a claim may name the staged copies. If so, they must not be discarded, even though {@link #run} has failed.
+    public boolean mayHaveCommitted() {
+        return mayHaveCommitted;
+    }
+
+    /// For the work: fails unless the tasks have been held all the time.
+    void confirmHold() throws InterruptedException {
+        Objects.requireNonNull(hold).renew();
+    }
+
+    /// Waits until the services run again, and prints how long they were stopped.
+    public void awaitServices() throws InterruptedException {
+        if (services().isEmpty()) {
+            return;
+        }
+        var startedAtNanos = new CompletableFuture<Long>();
+        Thread watcher =
+                Thread.ofVirtual().name("volume-downtime").start(() -> watchStart(startedAtNanos));
+        try {
+            new Convergence(context, apis).await(services(), Progress.NONE, false);
+        } finally {
+            watcher.interrupt();
+        }
+        context.out()
+                .say(
+                        String.format(
+                                Locale.ROOT,
+                                "%s %s stopped for %.1f s",
+                                String.join(", ", services()),
+                                services().size() == 1 ? "was" : "were",
+                                (startedAtNanos.getNow(System.nanoTime()) - heldAtNanos) / 1e9));
+    }
+
+    /// Convergence also waits for the tasks to stay up, which is not downtime.
+    private void watchStart(CompletableFuture<Long> startedAtNanos) {
+        try {
+            if (new Polling(context.silent()).until(this::servicesRun)) {
+                startedAtNanos.complete(System.nanoTime());
+            }
+        } catch (BeltException e) {
+            context.out().detail(String.valueOf(e.getMessage()));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean servicesRun() throws InterruptedException {
+        List<TaskSummary> tasks =
+                apis.manager()
+                        .client()
+                        .tasks(
+                                Map.of(
+                                        "node",
+                                        List.of(target.id()),
+                                        "desired-state",
+                                        List.of("running")));
+        return group.stream()
+                .allMatch(volume ->
+                        volume.services().stream()
+                                .filter(service -> services().contains(service.name()))
+                                .allMatch(service ->
+                                        tasks.stream()
+                                                .anyMatch(task ->
+                                                        task.serviceId().equals(service.id())
+                                                                && task.state()
+                                                                        .word()
+                                                                        .equals("running")
+                                                                && ClaimedVolume.usedBy(
+                                                                                service,
+                                                                                task.slot())
+                                                                        .contains(volume.name()))));
+    }
+
+    private List<String> services() {
+        return group.stream().flatMap(each -> each.runningServices().stream()).distinct().toList();
+    }
+
+    /// Staging takes long. Meanwhile the claims may have got new versions and services, but must still name the same copies.
+    private List<ClaimedVolume> readAgain() throws InterruptedException {
+        List<ClaimedVolume> all = ClaimedVolume.list(apis.manager().client());
+        var current = new ArrayList<ClaimedVolume>();
+        for (ClaimedVolume volume : group) {
+            ClaimSummary seen = volume.claim();
+            ClaimedVolume now =
+                    seen.version() == 0 ? volume : ClaimedVolume.require(all, volume.name());
+            requireNotHeld(now);
+            if (!now.claim().nodeId().equals(seen.nodeId())
+                    || (seen.identity() != null
+                            && !seen.identity().equals(now.claim().identity()))) {
+                throw new BeltException.Conflict(
+                                VolumeProblem.IN_USE,
+                                "volume "
+                                        + volume.name()
+                                        + " was moved or restored by another command")
+                        .withRemedy("belt volume ls");
+            }
+            current.add(now);
+        }
+        return current;
+    }
+
+    static void requireNotHeld(ClaimedVolume volume) {
+        if (volume.claim().moving()) {
+            throw new BeltException.Conflict(
+                            VolumeProblem.IN_USE,
+                            "volume " + volume.name() + " is being moved by another command")
+                    .withDetail("if that has ended, the volume is free again within a minute")
+                    .withRemedy("belt volume ls");
+        }
+    }
+
+    private void awaitActivation(String volume, VolumeIdentity copy) throws InterruptedException {
+        ClusterClient node = apis.of(NodeSelection.one(context, target.hostname()));
+        new Polling(context)
+                .require(
+                        target.hostname() + " has activated its copy of volume " + volume,
+                        CoreProblem.DEADLINE,
+                        () ->
+                                node.disk()
+                                                .volumes()
+                                                .flatMap(report -> report.find(volume))
+                                                .filter(found -> copy.equals(found.identity()))
+                                                .isPresent()
+                                        || node.disk().copies().stream()
+                                                .anyMatch(replaced ->
+                                                        copy.equals(replaced.metadata().former())));
+    }
+
+    /// Has the previous node retain its copy. If it cannot, the copy stays in place, where no task starts on it.
+    private void retire(ClaimedVolume volume) throws InterruptedException {
+        ClaimSummary before = volume.claim();
+        if (before.nodeId().equals(target.id())) {
+            if (before.version() != 0) {
+                context.out()
+                        .say(
+                                "any replaced data of "
+                                        + volume.name()
+                                        + " is kept for "
+                                        + RetainedCopy.RETENTION
+                                        + ": belt volume ls --retained");
+            }
+            return;
+        }
+        if (!volume.reachable()) {
+            context.out()
+                    .say(
+                            "if "
+                                    + before.hostname()
+                                    + " returns, it keeps its copy of "
+                                    + volume.name()
+                                    + ", which no task uses: belt volume ls");
+            return;
+        }
+        try {
+            apis.changes(apis.of(NodeSelection.one(context, before.hostname())))
+                    .disk(volume.name())
+                    .retire(volume.name(), before.identity());
+            context.out().say(RetainedCopy.notice(volume.name(), before.hostname()));
+        } catch (BeltException e) {
+            context.out()
+                    .warn(
+                            "the old data of volume "
+                                    + volume.name()
+                                    + " stays on "
+                                    + before.hostname()
+                                    + ": "
+                                    + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,204 @@
+package belt.operations.data.volume;
+
+import belt.client.ClaimSummary;
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.client.ServiceField;
+import belt.client.ServiceSummary;
+import belt.core.BeltException;
+import belt.core.NaturalOrder;
+import belt.operations.applications.relocation.LocalMount;
+import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.plan.PlannedChange;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// A volume and the node that is to have it. Changes nothing.
+///
+/// @param to the node's name; its machine may not have joined yet
+public record VolumeMove(ClaimedVolume volume, String to) {
+    public PlannedChange planned() {
+        List<String> stopped = volume.runningServices();
+        return PlannedChange.update(
+                "volume",
+                volume.name(),
+                volume.claim().hostname()
+                        + " → "
+                        + to
+                        + (stopped.isEmpty()
+                                ? ""
+                                : "; "
+                                        + String.join(", ", stopped)
+                                        + " stopped while the last changes are copied"));
+    }
+
+    /// The volumes that go together with one: a task runs on one node, so all of its volumes have to be there.
+    public static List<ClaimedVolume> together(List<ClaimedVolume> all, ClaimedVolume one) {
+        var group = new ArrayList<>(List.of(one));
+        for (int i = 0; i < group.size(); i++) {
+            ClaimedVolume known = group.get(i);
+            for (ClaimedVolume other : all) {
+                if (!group.contains(other)
+                        && other.claim().nodeId().equals(known.claim().nodeId())
+                        && shareTask(known, other)) {
+                    group.add(other);
+                }
+            }
+        }
+        return group;
+    }
+
+    /// What else the tasks of some volumes keep on their node, in words.
+    public static Optional<String> findLoss(List<ClaimedVolume> group) {
+        List<ClaimSummary> claims = group.stream().map(ClaimedVolume::claim).toList();
+        List<String> left =
+                group.stream()
+                        .flatMap(volume -> volume.services().stream())
+                        .flatMap(service ->
+                                LocalMount.unclaimed(service, claims).stream()
+                                        .map(mount -> mount.text() + " of " + service.name()))
+                        .distinct()
+                        .toList();
+        return left.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "without a claim, "
+                                + String.join(", ", left)
+                                + " would stay behind on "
+                                + group.getFirst().claim().hostname());
+    }
+
+    private static boolean shareTask(ClaimedVolume one, ClaimedVolume other) {
+        return one.services().stream()
+                .anyMatch(service ->
+                        java.util.stream.LongStream.rangeClosed(0, Math.max(1, service.desired()))
+                                .mapToObj(slot -> ClaimedVolume.usedBy(service, slot))
+                                .anyMatch(names ->
+                                        names.contains(one.name())
+                                                && names.contains(other.name())));
+    }
+
+    /// @throws BeltException.Refused if the data cannot be read, or a service would not start again
+    public void check() {
+        String name = volume.name();
+        if (!volume.reachable()) {
+            throw new BeltException.Refused(
+                            VolumeProblem.CANNOT_MOVE,
+                            "volume "
+                                    + name
+                                    + " is on "
+                                    + volume.claim().hostname()
+                                    + (volume.node().isEmpty()
+                                            ? ", which has left the cluster"
+                                            : ", which is down"))
+                    .withDetail(
+                            "to continue without its data: belt volume move --no-copy "
+                                    + name
+                                    + " "
+                                    + to)
+                    .withRemedy("belt volume restore " + name + " " + to);
+        }
+        requireRestarts(volume);
+    }
+
+    /// @throws BeltException.Refused if a service of the volume would stay stopped
+    public static void requireRestarts(ClaimedVolume volume) {
+        for (ServiceSummary service : volume.services()) {
+            if (!service.isJob()
+                    && service.spec().text(ServiceField.RESTART.path("Condition")).equals("none")) {
+                throw new BeltException.Refused(
+                                VolumeProblem.CANNOT_MOVE,
+                                "service "
+                                        + service.name()
+                                        + " of volume "
+                                        + volume.name()
+                                        + " would not start again: its restart condition is none")
+                        .withRemedy(
+                                "belt service update --restart-condition any " + service.name());
+            }
+        }
+    }
+
+    /// Moves for all volumes of nodes that are drained, each to the node with the fewest volumes among those that its services can run on.
+    ///
+    /// @throws BeltException.Refused if there is none for one
+    public static List<VolumeMove> off(ClusterClient manager, List<NodeSummary> drained) {
+        List<ClaimedVolume> all = ClaimedVolume.list(manager);
+        Set<String> ids = drained.stream().map(NodeSummary::id).collect(Collectors.toSet());
+        var counts = new HashMap<String, Integer>();
+        all.forEach(each -> counts.merge(each.claim().nodeId(), 1, Integer::sum));
+        var moves = new ArrayList<VolumeMove>();
+        for (ClaimedVolume volume : all) {
+            if (!ids.contains(volume.claim().nodeId())
+                    || moves.stream().anyMatch(move -> move.volume().equals(volume))) {
+                continue;
+            }
+            List<ClaimedVolume> group = together(all, volume);
+            NodeSummary target =
+                    manager.nodes().stream()
+                            .filter(node -> !ids.contains(node.id()))
+                            .sorted(
+                                    Comparator.comparing((NodeSummary node) ->
+                                                    counts.getOrDefault(node.id(), 0))
+                                            .thenComparing(
+                                                    NodeSummary::hostname, NaturalOrder.INSTANCE))
+                            .filter(node -> findObstacle(manager, group, node).isEmpty())
+                            .findFirst()
+                            .orElseThrow(() ->
+                                    new BeltException.Refused(
+                                                    VolumeProblem.CANNOT_MOVE,
+                                                    "no other node can run "
+                                                            + Risks.named(volume.serviceNames())
+                                                            + " with volume "
+                                                            + volume.name())
+                                            .withRemedy("belt node ls"));
+            counts.merge(target.id(), group.size(), Integer::sum);
+            group.forEach(each -> moves.add(new VolumeMove(each, target.hostname())));
+        }
+        return moves;
+    }
+
+    /// @throws BeltException.Refused if the services of some volumes could not run on a node
+    public static void requireFit(
+            ClusterClient manager, List<ClaimedVolume> volumes, NodeSummary node) {
+        findObstacle(manager, volumes, node)
+                .ifPresent(why -> {
+                    throw new BeltException.Refused(VolumeProblem.CANNOT_MOVE, why)
+                            .withRemedy("belt node ls");
+                });
+    }
+
+    /// Why the services of some volumes could not run on a node, by the leader's own filters.
+    private static Optional<String> findObstacle(
+            ClusterClient manager, List<ClaimedVolume> volumes, NodeSummary node) {
+        if (!node.ready() || !node.availability().equals("active")) {
+            return Optional.of(
+                    node.hostname()
+                            + (node.ready()
+                                    ? " has the availability " + node.availability()
+                                    : " is " + node.state()));
+        }
+        return volumes.stream()
+                .flatMap(each -> each.services().stream())
+                .distinct()
+                .flatMap(service ->
+                        manager.placement(service).stream()
+                                .filter(verdict -> verdict.hostname().equals(node.hostname()))
+                                .limit(1) // the best of namesakes
+                                .flatMap(verdict -> verdict.obstacles().stream())
+                                .filter(obstacle -> obstacle.volume().isEmpty())
+                                .map(obstacle ->
+                                        "service "
+                                                + service.name()
+                                                + " cannot run on "
+                                                + node.hostname()
+                                                + ": "
+                                                + obstacle.evidence()))
+                .findFirst();
+    }
+}

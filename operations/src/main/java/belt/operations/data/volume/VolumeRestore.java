@@ -1,0 +1,298 @@
+package belt.operations.data.volume;
+
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.client.ServiceSummary;
+import belt.core.BeltException;
+import belt.model.VolumeIdentity;
+import belt.model.backup.RepositoryRequest;
+import belt.model.backup.VolumeSnapshot;
+import belt.operations.access.api.ApiChanges;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.NodeSelection;
+import belt.operations.workspace.cluster.ClusterContext;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Restores a snapshot together with those that were taken at the same moment. They are staged beside the present data, so tasks stop only
+/// for the exchange, and not at all if a download fails. An instance runs once.
+public final class VolumeRestore {
+    private final ClusterContext context;
+    private final Apis apis;
+    private final BackupJob job;
+    private final NodeSummary target;
+    private final List<ClaimedVolume> claimed;
+    private final ClaimedVolume volume;
+
+    /// The volume, and the others that its tasks use.
+    private final List<ClaimedVolume> group;
+
+    /// What to restore from the repository of each job.
+    private final Map<BackupJob, List<VolumeSnapshot>> chosen = new LinkedHashMap<>();
+
+    /// @param target the node that has the volumes afterwards
+    /// @throws BeltException.Refused if a service would not run afterwards
+    public VolumeRestore(ClusterContext context, BackupJob job, NodeSummary target)
+            throws InterruptedException {
+        this.context = context;
+        this.apis = Apis.of(context);
+        this.job = job;
+        this.target = target;
+        ClusterClient manager = apis.manager().client();
+        this.claimed = ClaimedVolume.list(manager);
+        this.volume =
+                findClaimed(job.volume())
+                        .orElseGet(() -> ClaimedVolume.unclaimed(manager, job.volume(), target));
+        this.group = VolumeMove.together(claimed, volume);
+        if (changesNode()) {
+            VolumeMove.requireFit(manager, group, target);
+        }
+        group.forEach(VolumeMove::requireRestarts);
+    }
+
+    private Optional<ClaimedVolume> findClaimed(String name) {
+        return claimed.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    private boolean changesNode() {
+        return !target.id().equals(volume.claim().nodeId());
+    }
+
+    /// The claimed volumes whose data may be replaced. Which of them are depends on the snapshot.
+    public List<String> affected() {
+        return claimed.stream()
+                .filter(each ->
+                        BackupJob.find(each.services(), each.name())
+                                .filter(other -> {
+                                    boolean sameRepository =
+                                            other.settings()
+                                                    .repository()
+                                                    .equals(job.settings().repository());
+                                    // Until the application is deployed, nothing shows which
+                                    // volumes belong to one task.
+                                    boolean undeployed =
+                                            each.services().size() == 1
+                                                    && volume.services().size() == 1
+                                                    && other.stackLabels()
+                                                            .equals(job.stackLabels());
+                                    return group.contains(each)
+                                            ? sameRepository || (changesNode() && !each.reachable())
+                                            : sameRepository && undeployed;
+                                })
+                                .isPresent())
+                .map(ClaimedVolume::name)
+                .toList();
+    }
+
+    /// What the operator has to accept; empty if the volumes have no data in this cluster yet.
+    public Optional<String> findLoss() {
+        return affected().isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "what was written to "
+                                + String.join(", ", affected())
+                                + " since the snapshot is lost"
+                                + VolumeMove.findLoss(group)
+                                        .filter(_ -> changesNode())
+                                        .map(loss -> "; " + loss)
+                                        .orElse(""));
+    }
+
+    /// @param snapshot the beginning of an id, or `latest`
+    /// @return the restored volumes
+    public List<String> run(String snapshot) throws InterruptedException {
+        if (!new VolumeHandover(context, group, target).supportsIdentities()) {
+            return runWithoutIdentities(snapshot);
+        }
+        choose(job, snapshot);
+        for (ClaimedVolume other : group) {
+            if (!chosenVolumes().contains(other.name())) {
+                handleUncaptured(other, snapshot);
+            }
+        }
+        ClusterClient manager = apis.manager().client();
+        List<ClaimedVolume> restored =
+                chosenVolumes().stream()
+                        .map(name ->
+                                findClaimed(name)
+                                        .orElseGet(() ->
+                                                ClaimedVolume.unclaimed(manager, name, target)))
+                        .toList();
+        var handover = new VolumeHandover(context, restored, target);
+        var copies = new HashMap<String, VolumeIdentity>();
+        try {
+            for (Map.Entry<BackupJob, List<VolumeSnapshot>> source : chosen.entrySet()) {
+                var fetches = new ArrayList<RepositoryRequest.Fetch>();
+                for (VolumeSnapshot each : source.getValue()) {
+                    VolumeIdentity identity =
+                            identity(
+                                    handover, ClaimedVolume.require(restored, each.volume()), each);
+                    copies.put(each.volume(), identity);
+                    fetches.add(new RepositoryRequest.Fetch(each, identity, job.stackLabels()));
+                }
+                fetch(source.getKey(), fetches);
+            }
+            handover.run(() -> copies);
+        } finally {
+            if (!handover.mayHaveCommitted()) {
+                discard(copies);
+            }
+        }
+        handover.awaitServices();
+        return chosenVolumes();
+    }
+
+    private List<String> runWithoutIdentities(String snapshot) throws InterruptedException {
+        if (volume.claim().identity() != null && !volume.claim().adopting()) {
+            throw BackupRepository.tooOld(target);
+        }
+        for (ClaimedVolume other : group) {
+            if (!other.name().equals(volume.name())) {
+                leaveUnchanged(other);
+            }
+        }
+        new LegacyRestore(context, job, volume, target).run(snapshot);
+        return List.of(volume.name());
+    }
+
+    /// A snapshot of another data set begins a new one, so that later backups expire the snapshots of neither.
+    private static VolumeIdentity identity(
+            VolumeHandover handover, ClaimedVolume volume, VolumeSnapshot snapshot)
+            throws InterruptedException {
+        VolumeIdentity next = handover.nextIdentity(volume);
+        return snapshot.dataSet().isEmpty() || snapshot.dataSet().equals(next.id())
+                ? next
+                : handover.nextIdentity(volume, null);
+    }
+
+    private List<String> chosenVolumes() {
+        return chosen.values().stream().flatMap(List::stream).map(VolumeSnapshot::volume).toList();
+    }
+
+    private void choose(BackupJob source, String wanted) throws InterruptedException {
+        SnapshotChoice choice;
+        try {
+            choice =
+                    SnapshotChoice.of(
+                            new BackupRepository(context, apis, source, target).list(wanted),
+                            source.volume(),
+                            findClaimed(source.volume()).map(ClaimedVolume::claim));
+        } catch (BeltException.OperationFailed e) {
+            throw notFetched(e);
+        }
+        VolumeSnapshot snapshot = choice.require(wanted);
+        context.out()
+                .say(
+                        "fetching the snapshot "
+                                + wanted
+                                + " of "
+                                + source.volume()
+                                + " to "
+                                + target.hostname()
+                                + ": it is "
+                                + choice.describe(snapshot));
+        if (!snapshot.complete()) {
+            context.out()
+                    .warn(
+                            "this snapshot is not from a successful backup: files may be missing or inconsistent");
+        }
+        List<ServiceSummary> services = apis.manager().client().services();
+        var snapshots = new ArrayList<VolumeSnapshot>();
+        for (VolumeSnapshot each : choice.listing().capturedWith(snapshot)) {
+            String name = each.volume();
+            boolean allowed =
+                    findClaimed(name).isPresent()
+                            ? affected().contains(name)
+                            : BackupJob.find(services, name).isPresent();
+            if (allowed && !chosenVolumes().contains(name)) {
+                snapshots.add(each);
+            } else {
+                context.out()
+                        .warn(
+                                "snapshot "
+                                        + each.shortId()
+                                        + " of "
+                                        + name
+                                        + " is from the same moment, and is not restored");
+            }
+        }
+        chosen.put(source, snapshots);
+    }
+
+    /// Deals with a volume of the same task that was not captured with the snapshot. It must not stay behind on another node.
+    private void handleUncaptured(ClaimedVolume other, String snapshot)
+            throws InterruptedException {
+
+        Optional<BackupJob> own = BackupJob.find(other.services(), other.name());
+        if (own.isPresent()
+                && affected().contains(other.name())
+                && snapshot.equals(SnapshotChoice.LATEST)) {
+            context.out().warn(uncaptured(other) + ": it gets its own latest snapshot");
+            choose(own.get(), snapshot);
+        } else {
+            leaveUnchanged(other);
+        }
+    }
+
+    private static String uncaptured(ClaimedVolume other) {
+        return "volume "
+                + other.name()
+                + " belongs to the same task and was not captured with this snapshot";
+    }
+
+    private void leaveUnchanged(ClaimedVolume other) {
+        String problem = uncaptured(other);
+        if (!changesNode()) {
+            context.out().warn(problem + ": it keeps its data");
+        } else {
+            throw new BeltException.Refused(
+                            VolumeProblem.CANNOT_MOVE,
+                            problem + ", so it would stay on " + other.claim().hostname())
+                    .withDetail("move the task's volumes first, then restore")
+                    .withRemedy(
+                            "belt volume move "
+                                    + (other.reachable() ? "" : "--no-copy ")
+                                    + other.name()
+                                    + " "
+                                    + target.hostname());
+        }
+    }
+
+    private void fetch(BackupJob source, List<RepositoryRequest.Fetch> fetches)
+            throws InterruptedException {
+        try {
+            new BackupRepository(context, apis, source, target).fetch(fetches);
+        } catch (BeltException.OperationFailed e) {
+            throw notFetched(e);
+        }
+    }
+
+    private BeltException notFetched(BeltException cause) {
+        return cause.code() != VolumeProblem.REPOSITORY
+                ? cause
+                : new BeltException.OperationFailed(
+                                VolumeProblem.COPY_FAILED,
+                                "the snapshot was not fetched, and the volume is as it was",
+                                cause)
+                        .withDetail(String.valueOf(cause.getMessage()))
+                        .withRemedy("belt volume snapshots " + job.volume());
+    }
+
+    private void discard(Map<String, VolumeIdentity> copies) throws InterruptedException {
+        try {
+            ApiChanges node = apis.changes(apis.of(NodeSelection.one(context, target.hostname())));
+            copies.forEach((name, identity) -> node.disk(name).discard(name, identity));
+        } catch (BeltException e) {
+            context.out()
+                    .warn(
+                            "the downloaded data stays on "
+                                    + target.hostname()
+                                    + " until it expires: "
+                                    + e.getMessage());
+        }
+    }
+}

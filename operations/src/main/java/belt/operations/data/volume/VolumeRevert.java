@@ -1,0 +1,95 @@
+package belt.operations.data.volume;
+
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.model.CopyMetadata;
+import belt.model.VolumeIdentity;
+import belt.operations.access.api.ApiChanges;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.NodeSelection;
+import belt.operations.workspace.cluster.ClusterContext;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+
+/// Makes retained copies on one node the content of their volumes again. What they replace is retained in turn.
+///
+/// @param volumes in the order of their copies
+public record VolumeRevert(
+        List<ClaimedVolume> volumes, List<RetainedCopy> copies, NodeSummary node) {
+    /// @param group the volume that the operator named, followed by those that must be on the same node
+    /// @param ids of the copies
+    /// @throws BeltException.Refused unless the copies leave all of the group on the node
+    public static VolumeRevert plan(
+            List<ClaimedVolume> group, NodeSummary node, List<String> ids, List<RetainedCopy> all) {
+        List<RetainedCopy> copies =
+                ids.stream().distinct().map(id -> RetainedCopy.require(all, id)).toList();
+        var volumes = new ArrayList<ClaimedVolume>();
+        for (RetainedCopy copy : copies) {
+            ClaimedVolume volume =
+                    group.stream()
+                            .filter(each -> each.name().equals(copy.volume()))
+                            .findFirst()
+                            .orElse(null);
+            if (volume == null || !copy.node().id().equals(node.id())) {
+                throw refused(
+                        copy.id()
+                                + " is a copy of volume "
+                                + copy.volume()
+                                + " on "
+                                + copy.node().hostname());
+            }
+            if (copy.metadata().state() == CopyMetadata.State.INCOMPLETE) {
+                throw refused("copy " + copy.id() + " is incomplete");
+            }
+            if (volumes.contains(volume)) {
+                throw refused("--retained names two copies of volume " + volume.name());
+            }
+            VolumeMove.requireRestarts(volume);
+            volumes.add(volume);
+        }
+        for (ClaimedVolume volume : group) {
+            if (!volumes.contains(volume)
+                    && (volume.equals(group.getFirst())
+                            || !volume.claim().nodeId().equals(node.id()))) {
+                throw refused(
+                        "the volumes of a task move together, so --retained must also name a copy of volume "
+                                + volume.name()
+                                + " on "
+                                + node.hostname());
+            }
+        }
+        return new VolumeRevert(volumes, copies, node);
+    }
+
+    private static BeltException refused(String message) {
+        return new BeltException.Refused(VolumeProblem.CANNOT_MOVE, message)
+                .withRemedy("belt volume ls --retained");
+    }
+
+    public void run(ClusterContext context) throws InterruptedException {
+        Apis apis = Apis.of(context);
+        ApiChanges target = apis.changes(apis.of(NodeSelection.one(context, node.hostname())));
+        var handover = new VolumeHandover(context, volumes, node);
+        if (!handover.supportsIdentities()) {
+            throw new BeltException.Refused(
+                            VolumeProblem.CANNOT_MOVE,
+                            "a retained copy can only be brought back once all managers are upgraded")
+                    .withRemedy("belt version --nodes");
+        }
+        handover.run(() -> {
+            var staged = new HashMap<String, VolumeIdentity>();
+            for (RetainedCopy copy : copies) {
+                CopyMetadata metadata = copy.metadata();
+                VolumeIdentity identity =
+                        handover.nextIdentity(
+                                ClaimedVolume.require(volumes, copy.volume()),
+                                metadata.staged() != null ? metadata.staged() : metadata.former());
+                target.disk(copy.volume()).restage(copy.volume(), copy.id(), identity);
+                staged.put(copy.volume(), identity);
+            }
+            return staged;
+        });
+        handover.awaitServices();
+    }
+}

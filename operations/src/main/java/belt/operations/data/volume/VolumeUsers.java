@@ -1,0 +1,131 @@
+package belt.operations.data.volume;
+
+import belt.client.ClusterClient;
+import belt.client.JsonObject;
+import belt.client.NodeSummary;
+import belt.client.ServiceField;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.core.CoreProblem;
+import belt.core.Deadline;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.NodeSelection;
+import belt.operations.access.api.Polling;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.provider.Machine;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Finds the tasks and containers that use volumes.
+record VolumeUsers(ClusterContext context, Apis apis) {
+    private static final Set<String> ENDED =
+            Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned");
+
+    /// Waits until the tasks of a held volume have stopped, for their stop grace period plus the timeout. Tasks on a node that is down only
+    /// need to have been told to stop.
+    void awaitStopped(ClaimedVolume volume) throws InterruptedException {
+        Deadline grace =
+                Deadline.in(
+                        Duration.ofNanos(
+                                volume.services().stream()
+                                        .mapToLong(each ->
+                                                each.spec()
+                                                        .number(
+                                                                ServiceField.container(
+                                                                        "StopGracePeriod")))
+                                        .max()
+                                        .orElse(0)));
+        while (true) {
+            boolean lastRound = grace.passed();
+            try {
+                new Polling(context)
+                        .require(
+                                "the tasks of volume " + volume.name() + " have stopped",
+                                CoreProblem.DEADLINE,
+                                () -> haveStopped(volume));
+                return;
+            } catch (BeltException.StillRunning e) {
+                if (lastRound) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private boolean haveStopped(ClaimedVolume volume) throws InterruptedException {
+        ClusterClient manager = apis.manager().client();
+        NodeSummary node = manager.requireNode(volume.claim().nodeId());
+        List<TaskSummary> tasks =
+                manager.tasks(Map.of("node", List.of(node.id()))).stream()
+                        .filter(task -> uses(task, volume))
+                        .toList();
+        if (node.state().equals("down")) {
+            return tasks.stream()
+                    .allMatch(task -> Set.of("shutdown", "remove").contains(task.desired()));
+        }
+        if (!tasks.isEmpty()) {
+            return false;
+        }
+        Machine machine = NodeSelection.one(context, node.hostname());
+        List<JsonObject> containers = running(machine, volume.name());
+        for (JsonObject container : containers) {
+            String service = container.text("Labels", "com.docker.swarm.service.id");
+            if (volume.services().stream().noneMatch(each -> each.id().equals(service))) {
+                throw inUse(machine, volume.name(), container);
+            }
+        }
+        return containers.isEmpty();
+    }
+
+    private static boolean uses(TaskSummary task, ClaimedVolume volume) {
+        return !ENDED.contains(task.state().word())
+                && volume.services().stream()
+                        .anyMatch(service ->
+                                service.id().equals(task.serviceId())
+                                        && ClaimedVolume.usedBy(service, task.slot())
+                                                .contains(volume.name()));
+    }
+
+    /// @throws BeltException.Conflict if a running container on the machine mounts the volume
+    void requireNone(Machine machine, String volume) {
+        List<JsonObject> containers = running(machine, volume);
+        if (!containers.isEmpty()) {
+            throw inUse(machine, volume, containers.getFirst());
+        }
+    }
+
+    private List<JsonObject> running(Machine machine, String volume) {
+        if (apis.of(machine)
+                .disk()
+                .volumes()
+                .filter(report -> report.volumes().isEmpty())
+                .isPresent()) {
+            return List.of(); // it may have no engine to ask
+        }
+        return apis.of(machine).containersWith(volume).stream()
+                .filter(each ->
+                        Set.of("running", "paused", "restarting").contains(each.text("State")))
+                .toList();
+    }
+
+    private static BeltException inUse(Machine machine, String volume, JsonObject container) {
+        String name =
+                container.texts("Names").stream()
+                        .findFirst()
+                        .orElse(container.text("Id"))
+                        .replaceFirst("^/", "");
+        return new BeltException.Conflict(
+                        VolumeProblem.IN_USE,
+                        "container "
+                                + name
+                                + " on "
+                                + machine.name()
+                                + " uses volume "
+                                + volume
+                                + " without a claim")
+                .withRemedy(
+                        "belt --host " + machine.name() + " docker ps --filter volume=" + volume);
+    }
+}

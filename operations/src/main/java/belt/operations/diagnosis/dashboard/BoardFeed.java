@@ -1,0 +1,238 @@
+package belt.operations.diagnosis.dashboard;
+
+import belt.client.ClusterOverview;
+import belt.client.EventStream;
+import belt.client.EventStream.Event;
+import belt.core.BeltException;
+import belt.core.Deadline;
+import belt.operations.access.api.Apis;
+import belt.operations.diagnosis.doctor.Diagnosis;
+import belt.operations.diagnosis.doctor.Examination;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Invocation;
+import belt.provider.Machine;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps a {@link Board} up to date: reads the overview again and again, follows the events, and has the paths between
+/// nodes probed. Another manager is asked when one does not answer. The lock guards the fields below it.
+public final class BoardFeed implements AutoCloseable {
+    private static final Duration PERIOD = Duration.ofSeconds(2);
+    private static final Duration PERIOD_OF_MANY = Duration.ofSeconds(5);
+    private static final int MANY = 1_000;
+    private static final Duration BETWEEN_EXAMINATIONS = Duration.ofSeconds(20);
+
+    /// So many nodes are examined at once; in a larger cluster always others.
+    private static final int EXAMINED = 30;
+
+    private static final int EVENTS = 200;
+    private static final Map<String, List<String>> FILTERS =
+            Map.of(
+                    "type", List.of("node", "service", "task", "network", "secret", "config"),
+                    "event",
+                            List.of(
+                                    "create",
+                                    "update",
+                                    "remove",
+                                    "failed",
+                                    "rejected",
+                                    "orphaned"));
+
+    private final ClusterContext clusterContext;
+    private final Apis apis;
+    private final InstantSource clock;
+    private final List<Thread> threads = new ArrayList<>();
+
+    private final CountDownLatch examinedOnce = new CountDownLatch(1);
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
+    private final Deque<Event> events = new ArrayDeque<>();
+    private ClusterOverview overview;
+    private Instant at;
+    private @Nullable Diagnosis diagnosis;
+    private String outage = "";
+    private long revision = 1;
+
+    private BoardFeed(ClusterContext clusterContext, Apis apis, ClusterOverview overview) {
+        this.clusterContext = clusterContext;
+        this.apis = apis;
+        this.clock = clusterContext.environment().clock();
+        this.overview = overview;
+        this.at = clock.instant();
+    }
+
+    /// Reads the first overview, and keeps the board up to date from then on.
+    ///
+    /// @throws BeltException if there is nobody who can tell it
+    public static BoardFeed start(Invocation invocation) throws InterruptedException {
+        Invocation silent = invocation.silent();
+        ClusterContext context = ClusterContext.of(silent, silent.cluster());
+        var feed =
+                new BoardFeed(
+                        context,
+                        Apis.watching(silent, context.cluster()),
+                        Apis.of(invocation, context.cluster()).manager().client().overview());
+        feed.begin("overview", feed::readOverviews);
+        feed.begin("events", feed::followEvents);
+        feed.begin("paths", feed::examinePaths);
+        return feed;
+    }
+
+    private interface Work {
+        void run() throws InterruptedException;
+    }
+
+    private void begin(String name, Work work) {
+        threads.add(
+                Thread.ofVirtual()
+                        .name("dashboard " + name)
+                        .start(() -> {
+                            try {
+                                work.run();
+                            } catch (InterruptedException _) {
+                                Thread.currentThread().interrupt(); // closed
+                            }
+                        }));
+    }
+
+    /// What is known now.
+    public Board board() {
+        lock.lock();
+        try {
+            return new Board(
+                    clusterContext.cluster().name(),
+                    revision,
+                    at,
+                    overview,
+                    List.copyOf(events),
+                    diagnosis,
+                    outage);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// What is known once the paths have been probed, for those who look only once.
+    public Board examinedBoard() throws InterruptedException {
+        var _ = examinedOnce.await(clusterContext.limits().timeout().toSeconds(), TimeUnit.SECONDS);
+        return board();
+    }
+
+    /// Waits until there is something new.
+    ///
+    /// @param known the revision that the caller has
+    /// @param limit how long to wait
+    /// @return what is known then
+    public Board newerThan(long known, Duration limit) throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            long left = limit.toNanos();
+            while (revision <= known && left > 0) {
+                left = changed.awaitNanos(left);
+            }
+        } finally {
+            lock.unlock();
+        }
+        return board();
+    }
+
+    private void change(Runnable change) {
+        lock.lock();
+        try {
+            change.run();
+            revision++;
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void readOverviews() throws InterruptedException {
+        Duration pause = PERIOD;
+        while (Deadline.in(pause).pause(pause)) {
+            try {
+                ClusterOverview read = apis.manager().client().overview();
+                pause = read.nodes().size() > MANY ? PERIOD_OF_MANY : PERIOD;
+                change(() -> {
+                    overview = read;
+                    at = clock.instant();
+                    outage = "";
+                });
+            } catch (BeltException e) {
+                change(() -> outage = String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    /// An interrupt closes the socket from which a virtual thread reads.
+    private void followEvents() throws InterruptedException {
+        var span = new EventStream.Span(clock.instant().minus(Duration.ofHours(1)), null);
+        do {
+            try {
+                new EventFeed(apis).follow(FILTERS, span, _ -> {}, this::add);
+                span = EventStream.Span.FROM_NOW;
+            } catch (BeltException _) {
+                // another manager is asked next; the overview tells if none answers
+            }
+        } while (Deadline.in(PERIOD).pause(PERIOD));
+    }
+
+    private void add(Event event) {
+        if (!EventText.tells(event)) {
+            return;
+        }
+        change(() -> {
+            events.addFirst(event);
+            if (events.size() > EVENTS) {
+                events.removeLast();
+            }
+        });
+    }
+
+    private void examinePaths() throws InterruptedException {
+        do {
+            List<Machine> machines = examined();
+            if (machines.size() > 1) {
+                try {
+                    Diagnosis now = Examination.ofPaths(clusterContext, apis).run(machines);
+                    change(() -> diagnosis = now);
+                } catch (BeltException.Unreachable _) {
+                    change(() -> diagnosis = null); // what was found before may be over
+                } catch (BeltException _) {
+                    // somebody else examines them now
+                }
+            }
+            examinedOnce.countDown();
+        } while (Deadline.in(BETWEEN_EXAMINATIONS).pause(BETWEEN_EXAMINATIONS));
+    }
+
+    private List<Machine> examined() {
+        List<Machine> all =
+                new ArrayList<>(
+                        clusterContext.cluster().inventory().machines().stream()
+                                .filter(each -> !each.addresses().isEmpty())
+                                .toList());
+        if (all.size() > EXAMINED) {
+            Collections.shuffle(all);
+            return all.subList(0, EXAMINED);
+        }
+        return all;
+    }
+
+    @Override
+    public void close() {
+        threads.forEach(Thread::interrupt);
+    }
+}

@@ -1,0 +1,200 @@
+package belt.operations.diagnosis.doctor;
+
+import belt.core.ProblemCode;
+
+/// Why containers on different nodes cannot reach each other, in the order in which causes are looked for: one that
+/// stands further up explains what it makes fail further down.
+public enum Cause implements ProblemCode {
+    ADDRESS_CONFLICT(
+            "address-conflict",
+            "another machine has the node's address",
+            "belt help doctor.address-conflict"),
+    API_PORT_CLOSED(
+            "api-port-closed",
+            "beltd runs, but a firewall closes the port of its API",
+            Cause.FIREWALL),
+    NODE_SILENT("node-silent", "the node's API does not answer", "belt logs --unit beltd NODE"),
+    NODE_LOCKED(
+            "node-locked",
+            "the manager waits for its unlock key",
+            "belt --host NODE docker swarm unlock"),
+    NODE_FAILED(
+            "node-failed",
+            "its beltd cannot take part in the cluster",
+            "belt logs --unit beltd NODE"),
+    NODE_OUTDATED("node-outdated", "its beltd is too old", "belt node upgrade NODE"),
+    NO_NETWORKS(
+            "no-networks",
+            "the node takes no part in the cluster's networks",
+            "belt logs --unit beltd NODE"),
+    SAME_IDENTITY(
+            "same-identity",
+            "machines are the same node to the cluster",
+            "belt help doctor.same-identity"),
+    MANAGER_PORT_CLOSED("manager-port-closed", "a manager's TCP port is closed", Cause.FIREWALL),
+    PROBE_PORT_CLOSED("probe-port-closed", "port 7946 is closed", Cause.FIREWALL),
+    ADDRESS_MISSING(
+            "address-missing",
+            "the node does not have the address that it advertises",
+            "belt repair NODE"),
+    WRONG_INTERFACE(
+            "wrong-interface",
+            "the node advertises an address that the others do not reach",
+            "belt repair NODE"),
+    UNREACHABLE("unreachable", "no packets arrive", Cause.FIREWALL),
+    SITE_UNREACHABLE(
+            "site-unreachable", "no packets pass the tunnel between two sites", Cause.FIREWALL),
+    DATA_PORT_TAKEN(
+            "data-port-taken",
+            "another program has the UDP port of the cluster's networks",
+            "belt ssh NODE sudo ss -ulnp"),
+    NO_VXLAN("no-vxlan", "the kernel has no VXLAN", "belt ssh NODE sudo modprobe vxlan"),
+    TUNNEL_REFUSED(
+            "tunnel-refused", "the kernel refuses a VXLAN device", "belt logs --unit beltd NODE"),
+    CONNECTIONS_FULL(
+            "connections-full", "the table of tracked connections is full", "belt tune NODE"),
+    NEIGHBOURS_FULL("neighbours-full", "the table of neighbours is full", "belt tune NODE"),
+    CHECKSUMS_WRONG(
+            "checksums-wrong",
+            "a network card spoils the packets of tunnels",
+            "belt ssh NODE sudo ethtool -K DEVICE tx off"),
+    DATA_PORT_CLOSED(
+            "data-port-closed", "the UDP port of the cluster's networks is closed", Cause.FIREWALL),
+    ENCRYPTED_PORT_CLOSED(
+            "encrypted-port-closed",
+            "the UDP port of encrypted networks is closed",
+            Cause.FIREWALL),
+    PACKETS_LOST("packets-lost", "a share of the packets is lost", "belt ssh NODE ip -s link"),
+    LARGE_PACKETS_LOST(
+            "large-packets-lost",
+            "large packets are lost",
+            "belt docker network create --driver overlay --opt com.docker.network.driver.mtu=SIZE"
+                    + " NAME"),
+    SETTING_CHANGED("setting-changed", "a kernel setting was changed", Cause.REPAIR),
+    LINK_CHANGED("link-changed", "a network's interfaces were changed", Cause.REPAIR),
+    RULE_CHANGED("rule-changed", "rules of the packet filter were changed", Cause.REPAIR),
+    FORWARD_DROPPED("forward-dropped", "the node forwards no packets", Cause.REPAIR),
+    FORWARD_BLOCKED(
+            "forward-blocked",
+            "a rule of the node drops forwarded packets",
+            "belt ssh NODE sudo iptables -S FORWARD"),
+    ENGINE_RULES_MISSING(
+            "engine-rules-missing",
+            "the engine's rules are gone, so containers have no way out",
+            "belt restart NODE"),
+    ENTRY_CHANGED("entry-changed", "forwarding entries were changed", Cause.REPAIR),
+    KERNEL_REFUSES(
+            "kernel-refuses",
+            "the kernel refuses a part of a network",
+            "belt logs --unit beltd NODE"),
+    SUBNET_OVERLAP(
+            "subnet-overlap",
+            "a network's addresses are in use outside of the cluster",
+            "belt docker network create --driver overlay --subnet RANGE NAME"),
+    PUBLISHED_PORT_CLOSED("published-port-closed", "a published port is closed", Cause.FIREWALL),
+    NO_WAY_OUT("no-way-out", "containers do not reach what their node reaches", Cause.OWN_FIREWALL),
+    VIRTUAL_ADDRESS_SILENT(
+            "virtual-address-silent",
+            "tasks do not reach the services of their network",
+            "belt net explain SERVICE --from NODE"),
+    NAMES_FAIL("names-fail", "tasks cannot resolve names", "belt logs --unit beltd NODE"),
+    CLOCK_OFF("clock-off", "the clock is wrong", "belt ssh NODE sudo timedatectl set-ntp true"),
+    DISK_FULL("disk-full", "the disk is full", "belt ssh NODE df -h"),
+    ENGINE_SILENT("engine-silent", "the container engine does not answer", "belt restart NODE"),
+    RAFT_PORT_CLOSED("raft-port-closed", "the manager does not hear the leader", Cause.FIREWALL),
+    MANAGER_GONE(
+            "manager-gone",
+            "the manager still counts for the quorum, but is gone",
+            "belt node demote NODE"),
+    NO_QUORUM(
+            "no-quorum",
+            "the managers have no leader, so the cluster accepts no changes",
+            "belt help doctor.no-quorum"),
+    INCONCLUSIVE(
+            "inconclusive",
+            "the node is too slow to tell whether packets are lost",
+            "belt ssh NODE top -bn1"),
+    PORT_TAKEN(
+            "port-taken",
+            "another program of the node has the published port",
+            "belt ssh NODE sudo ss -tulnp"),
+    PORT_ELSEWHERE(
+            "port-elsewhere", "the node does not forward the port", "belt service ps SERVICE"),
+    NO_SHARED_NETWORK(
+            "no-shared-network",
+            "the client is on no network of the service",
+            "belt docker service update --network-add NETWORK SERVICE"),
+    NO_TASK("no-task", "no task of the service accepts connections", "belt why SERVICE"),
+    TASK_SILENT("task-silent", "a task does not answer", "belt service ps SERVICE"),
+    TASK_REFUSES(
+            "task-refuses", "a task does not listen on the service's port", "belt logs SERVICE"),
+    NO_TARGET("no-target", "nothing in the cluster has this name or port", "belt service ls"),
+    TRIAL_RESTORE(
+            "trial-restore",
+            "jobs and backups are suspended after a trial restore",
+            "belt cluster resume --plan");
+
+    /// Sets the rules at the cluster's provider, if that has a firewall.
+    static final String FIREWALL = "belt firewall apply";
+
+    /// The rules of a machine whose provider has no firewall.
+    static final String OWN_FIREWALL = "belt ssh NODE sudo nft list ruleset";
+
+    private static final String REPAIR = "belt doctor --fix";
+
+    private final String id;
+    private final String problem;
+    private final String command;
+
+    Cause(String id, String problem, String command) {
+        this.id = "doctor." + id;
+        this.problem = problem;
+        this.command = command;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public String fix() {
+        return "Run " + command;
+    }
+
+    /// What is wrong, in a few words.
+    public String problem() {
+        return problem;
+    }
+
+    /// What usually helps, with `NODE` for the names of the nodes.
+    String command() {
+        return command;
+    }
+
+    /// Whether packets between nodes get lost by it.
+    boolean breaksPaths() {
+        return compareTo(LARGE_PACKETS_LOST) <= 0
+                && this != MANAGER_PORT_CLOSED
+                && this != PROBE_PORT_CLOSED;
+    }
+
+    /// Whether a node that answers loses packets by it.
+    boolean losesPackets() {
+        return breaksPaths() && compareTo(NO_NETWORKS) > 0;
+    }
+
+    /// Whether connections to tasks may fail by it, also those that begin on another node.
+    boolean disturbsWays() {
+        return breaksPaths()
+                || repairable()
+                || this == KERNEL_REFUSES
+                || this == ENGINE_SILENT
+                || this == INCONCLUSIVE;
+    }
+
+    /// Whether nodes can mend it themselves, without a risk.
+    public boolean repairable() {
+        return command.equals(REPAIR);
+    }
+}

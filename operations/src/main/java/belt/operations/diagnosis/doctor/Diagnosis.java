@@ -1,0 +1,119 @@
+package belt.operations.diagnosis.doctor;
+
+import belt.client.TrialRestore;
+import belt.operations.workspace.invocation.Risks;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// What is wrong with the networks of a cluster.
+///
+/// @param nodes the examined nodes, by name
+/// @param paths between them, each direction by itself
+/// @param findings one for each cause, the first to mend first; empty if all is well
+/// @param unknown what could not be judged, a line each
+/// @param deadPorts those that the findings are about
+public record Diagnosis(
+        List<String> nodes,
+        List<Path> paths,
+        List<Finding> findings,
+        List<String> unknown,
+        List<DeadPort> deadPorts) {
+    public Diagnosis {
+        nodes = List.copyOf(nodes);
+        paths = List.copyOf(paths);
+        findings = List.copyOf(findings);
+        unknown = List.copyOf(unknown);
+        deadPorts = List.copyOf(deadPorts);
+    }
+
+    /// Concludes from what nodes said. A pure function.
+    ///
+    /// @param unexamined findings about nodes that could not be examined
+    /// @param silent the names of the machines that did not answer, by their addresses
+    /// @param unknown what could not be tried
+    /// @param firewall whether the cluster's provider has a firewall
+    static Diagnosis of(
+            List<ExaminedNode> nodes,
+            Collection<Finding> unexamined,
+            Map<String, String> silent,
+            List<String> unknown,
+            ManagerCauses managers,
+            boolean firewall) {
+        var all = new ArrayList<>(new AddressConflicts(nodes, silent).findings());
+        Set<String> inConflict =
+                all.stream().flatMap(each -> each.nodes().stream()).collect(Collectors.toSet());
+        unexamined.stream().filter(each -> !inConflict.containsAll(each.nodes())).forEach(all::add);
+        var nodeCauses = new NodeCauses(nodes);
+        Set<String> slow =
+                unexamined.stream()
+                        .filter(each -> each.cause() == Cause.INCONCLUSIVE)
+                        .flatMap(each -> each.nodes().stream())
+                        .collect(Collectors.toSet());
+        PathCauses pathCauses =
+                PathCauses.of(nodes.stream().filter(each -> !slow.contains(each.name())).toList());
+        var blocked = new HashSet<Integer>();
+        for (ExaminedNode node : nodes) {
+            Optional<Finding> blocking =
+                    nodeCauses.blocking(node).or(() -> pathCauses.wrongInterface(node));
+            if (inConflict.contains(node.name())) {
+                blocked.add(node.number());
+            } else if (blocking.isPresent()) {
+                all.add(blocking.get());
+                blocked.add(node.number());
+            }
+            all.addAll(nodeCauses.others(node, blocking.isPresent()));
+        }
+        all.addAll(pathCauses.findings(blocked));
+        // tasks of a node that is in trouble get no packets, wherever these start
+        boolean disturbed = all.stream().anyMatch(each -> each.cause().disturbsWays());
+        var doubts = new LinkedHashMap<String, List<String>>();
+        var deadPorts = new ArrayList<DeadPort>();
+        for (ExaminedNode node : nodes) {
+            if (!blocked.contains(node.number()) && !slow.contains(node.name())) {
+                WayCauses.Verdict verdict = new WayCauses(node, nodes, disturbed).verdict();
+                // belt's own rules come back first
+                boolean repairable =
+                        all.stream()
+                                .anyMatch(each ->
+                                        each.cause().repairable()
+                                                && each.nodes().contains(node.name()));
+                all.addAll(repairable ? List.of() : verdict.findings());
+                verdict.unknown()
+                        .forEach(line ->
+                                doubts.computeIfAbsent(line, _ -> new ArrayList<>())
+                                        .add(node.name()));
+                deadPorts.addAll(verdict.deadPorts());
+            }
+        }
+        var lines = new ArrayList<>(unknown);
+        doubts.forEach(
+                (line, names) -> lines.add(line.replace(WayCauses.NODES, Risks.named(names))));
+        managers.finding(all).ifPresent(all::add);
+        return new Diagnosis(
+                nodes.stream().map(ExaminedNode::name).toList(),
+                pathCauses.paths(),
+                Finding.merge(all, firewall),
+                lines,
+                deadPorts);
+    }
+
+    public boolean healthy() {
+        return findings.isEmpty();
+    }
+
+    /// This diagnosis with the finding that the cluster is a trial restore.
+    ///
+    /// @param manager the node that reported it
+    public Diagnosis withTrial(TrialRestore trial, String manager) {
+        var all = new ArrayList<>(findings);
+        all.add(Finding.of(Cause.TRIAL_RESTORE, List.of(manager), trial.warning()));
+        return new Diagnosis(nodes, paths, all, unknown, deadPorts);
+    }
+}

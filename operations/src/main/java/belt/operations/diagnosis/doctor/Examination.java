@@ -1,0 +1,272 @@
+package belt.operations.diagnosis.doctor;
+
+import belt.client.ClusterClient;
+import belt.client.NetworkFacts;
+import belt.client.NodeInfo;
+import belt.core.BeltException;
+import belt.core.Deadline;
+import belt.core.Fanout;
+import belt.core.Outcome;
+import belt.core.Words;
+import belt.net.Cidr;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.SwarmProblem;
+import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.diagnosis.doctor.Probes.Depth;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.TranslatedServers;
+import belt.provider.Capability;
+import belt.provider.Machine;
+import belt.provider.MachineState;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Asks nodes what they know, and lets them all probe each other at the same time.
+public final class Examination {
+    /// Of more silent machines, nodes ask only about some addresses.
+    private static final int MAX_SILENT = 16;
+
+    private final ClusterContext clusterContext;
+    private final Apis apis;
+    private final Depth depth;
+    private final boolean quiet;
+
+    /// One that also tries the ways of users and tasks, and looks for the rules that drop packets.
+    public Examination(ClusterContext clusterContext, Apis apis) {
+        this(clusterContext, apis, Depth.WAYS, false);
+    }
+
+    private Examination(ClusterContext clusterContext, Apis apis, Depth depth, boolean quiet) {
+        this.clusterContext = clusterContext;
+        this.apis = apis;
+        this.depth = depth;
+        this.quiet = quiet;
+    }
+
+    /// One of the paths between nodes that takes a second, or two if not all probes arrive, and says nothing.
+    static Examination brief(ClusterContext clusterContext, Apis apis) {
+        return new Examination(clusterContext, apis, Depth.BRIEF, true);
+    }
+
+    /// One of the usual length that says nothing, and sends nothing to tasks.
+    public static Examination ofPaths(ClusterContext clusterContext, Apis apis) {
+        return new Examination(clusterContext, apis, Depth.PATHS, true);
+    }
+
+    private void say(String text) {
+        if (quiet) {
+            clusterContext.out().detail(text);
+        } else {
+            clusterContext.out().say(text);
+        }
+    }
+
+    /// Examines machines and the paths between them. Machines that are in no cluster are left out.
+    ///
+    /// @throws BeltException.Unreachable if none answers
+    /// @throws BeltException.Conflict if another examination is running
+    public Diagnosis run(List<Machine> machines) throws InterruptedException {
+        var unexamined = new ArrayList<Finding>();
+        List<Known> known = facts(machines, unexamined);
+        if (known.size() > 1) {
+            String nodes = Words.count(known.size(), "node");
+            say("probing the paths between " + nodes);
+        }
+        List<Known> managers = known.stream().filter(each -> each.info().manager()).toList();
+        List<Known> leaderless = managers.stream().filter(this::isLeaderless).toList();
+        Map<String, String> silent = addressesOfSilent(machines, unexamined);
+        var translated = new TranslatedServers(clusterContext.cluster());
+        Predicate<Machine> direct =
+                each -> ClusterSsh.target(each).jump() == null && translated.find(each).isEmpty();
+        Probes.Result probed =
+                new Probes(
+                                apis,
+                                known,
+                                new Probes.Options(
+                                        depth, List.copyOf(silent.keySet()), direct, this::say))
+                        .run();
+        unexamined.addAll(probed.failures());
+        if (leaderless.isEmpty() && !managers.isEmpty()) {
+            unexamined.addAll(goneManagers(managers, machines, unexamined));
+        }
+        boolean firewall = clusterContext.provider().can(Capability.FIREWALL);
+        var managerCauses =
+                new ManagerCauses(
+                        // asked again: an election takes less time than the probes
+                        leaderless.stream()
+                                .filter(this::isLeaderless)
+                                .map(each -> each.machine().name())
+                                .toList(),
+                        managers.size(),
+                        managers.stream()
+                                .mapToInt(each -> each.info().managers().size())
+                                .max()
+                                .orElse(0));
+        // also those that fell silent during the probes: an address may pass to and fro between two
+        // machines
+        return Diagnosis.of(
+                probed.nodes(),
+                unexamined,
+                addressesOfSilent(machines, unexamined),
+                probed.unknown(),
+                managerCauses,
+                firewall);
+    }
+
+    /// Another machine may answer in their place.
+    private static Map<String, String> addressesOfSilent(
+            List<Machine> machines, List<Finding> unexamined) {
+        Set<String> silent =
+                unexamined.stream()
+                        .filter(each -> each.cause() == Cause.NODE_SILENT)
+                        .flatMap(each -> each.nodes().stream())
+                        .collect(Collectors.toSet());
+        var names = new TreeMap<String, String>();
+        machines.stream()
+                .filter(each ->
+                        silent.contains(each.name()) && each.state() != MachineState.STOPPED)
+                .limit(MAX_SILENT)
+                .forEach(machine ->
+                        machine.addresses().stream()
+                                .filter(each -> Cidr.find(each).isPresent())
+                                .limit(3)
+                                .forEach(each -> names.put(each, machine.name())));
+        return names;
+    }
+
+    private List<Finding> goneManagers(
+            List<Known> managers, List<Machine> examined, List<Finding> known) {
+        if (managers.getFirst().info().managers().size() <= managers.size()) {
+            return List.of();
+        }
+        Set<String> explained = new HashSet<>();
+        clusterContext.cluster().inventory().machines().forEach(each -> explained.add(each.name()));
+        examined.forEach(each -> explained.remove(each.name()));
+        known.forEach(each -> explained.addAll(each.nodes()));
+        managers.forEach(each -> explained.add(each.machine().name()));
+        try {
+            return ManagerCauses.gone(apis.of(managers.getFirst().machine()).nodes(), explained);
+        } catch (BeltException _) {
+            return List.of(); // the leader was lost just now: the next examination says so
+        }
+    }
+
+    private boolean isLeaderless(Known manager) {
+        try {
+            return apis.of(manager.machine()).ping().leaderless();
+        } catch (BeltException _) {
+            return false; // the probe reports its silence
+        }
+    }
+
+    /// As {@link #run}, after other examinations: open dashboards make them too, for some seconds at a time.
+    public Diagnosis runInTurn(List<Machine> machines) throws InterruptedException {
+        Deadline deadline = Deadline.in(clusterContext.limits().timeout());
+        boolean said = false;
+        while (true) {
+            try {
+                return run(machines);
+            } catch (BeltException.Conflict e) {
+                if (!said) {
+                    said = true;
+                    say("waiting for another examination to end");
+                }
+                if (!deadline.pause(Duration.ofSeconds(1))) {
+                    throw e.withRemedy("belt doctor");
+                }
+            }
+        }
+    }
+
+    private List<Known> facts(List<Machine> machines, List<Finding> unexamined)
+            throws InterruptedException {
+        InstantSource clock = clusterContext.environment().clock();
+        List<Fanout.Job<Known>> jobs =
+                machines.stream()
+                        .map(machine ->
+                                new Fanout.Job<>(machine.name(), () -> facts(machine, clock)))
+                        .toList();
+        var members = new ArrayList<Known>();
+        int parallel = clusterContext.limits().parallel();
+        List<Outcome<Known>> outcomes = new Fanout(parallel).run(jobs);
+        var problems = new LinkedHashMap<Machine, BeltException>();
+        for (int i = 0; i < outcomes.size(); i++) {
+            switch (outcomes.get(i)) {
+                case Outcome.Failed<Known>(_, var problem) ->
+                        problems.put(machines.get(i), problem);
+                case Outcome.Done<Known>(var node, var known) -> {
+                    String state = known.info().state();
+                    List<Finding> disks = NodeCauses.fullDisks(node, known.facts().disks());
+                    if (state.equals("locked")) {
+                        unexamined.addAll(disks);
+                        unexamined.add(
+                                Finding.of(
+                                        Cause.NODE_LOCKED,
+                                        List.of(node),
+                                        node + " has no vote and gets no tasks until then"));
+                    } else if (known.facts().nodeId().isEmpty()) {
+                        say(node + " is in no cluster: left out");
+                    } else if (state.equals("error") && !disks.isEmpty()) {
+                        unexamined.addAll(disks);
+                    } else if (state.equals("error")) {
+                        unexamined.add(
+                                Finding.of(
+                                        Cause.NODE_FAILED,
+                                        List.of(node),
+                                        node + ": " + known.info().error()));
+                    } else {
+                        members.add(known.numbered(members.size() + 1));
+                    }
+                }
+            }
+        }
+        unexamined.addAll(new SilentNodes(clusterContext).explain(problems));
+        if (members.isEmpty()
+                && unexamined.stream().allMatch(each -> each.cause() == Cause.NODE_SILENT)) {
+            for (Outcome<Known> outcome : outcomes) {
+                if (outcome
+                        instanceof Outcome.Failed<Known>(_, BeltException.MissingCredentials e)) {
+                    throw e;
+                }
+            }
+            boolean all = machines.size() == clusterContext.cluster().inventory().machines().size();
+            if (all || unexamined.isEmpty()) {
+                throw nobody(unexamined);
+            }
+        }
+        return members;
+    }
+
+    private BeltException nobody(List<Finding> silent) {
+        String why = silent.isEmpty() ? " is in a cluster" : " answers";
+        return new BeltException.Unreachable(
+                        SwarmProblem.NOBODY_ANSWERS,
+                        "no node of " + clusterContext.cluster().name() + why)
+                .withDetail(
+                        silent.stream()
+                                .flatMap(each -> each.evidence().stream())
+                                .limit(3)
+                                .collect(Collectors.joining("; ")));
+    }
+
+    private Known facts(Machine machine, InstantSource clock) {
+        ClusterClient client = apis.of(machine);
+        // connects, so that the clocks are compared without the handshake's time
+        NodeInfo info = client.node();
+        Instant asked = clock.instant();
+        NetworkFacts facts = client.networkFacts();
+        Duration half = Duration.between(asked, clock.instant()).dividedBy(2);
+        return new Known(
+                0, machine, info, facts, Duration.between(asked.plus(half), facts.time()), half);
+    }
+}

@@ -1,0 +1,66 @@
+package belt.operations.diagnosis.history;
+
+import belt.client.HistoryEntry;
+import belt.core.BeltException;
+import belt.operations.access.api.Apis;
+import belt.operations.membership.operation.OperationRecords;
+import belt.operations.membership.power.NodeReplacement;
+import belt.operations.workspace.invocation.Invocation;
+import belt.pki.CertificateRejected;
+import belt.pki.Operator;
+
+/// Keeps an undo off the work of others: the latest change need not be the one that the operator has in mind.
+///
+/// @param entry the change
+public record UndoGuard(Invocation invocation, Apis apis, HistoryEntry entry) {
+    /// @param numbered whether the operator has named the change
+    /// @throws BeltException.Refused if a running command made it, or if it is somebody else's and would be undone unseen
+    public void check(boolean numbered) throws InterruptedException {
+        if (!numbered && invocation.prompt().yes() && !isOwn()) {
+            throw new BeltException.Refused(
+                            HistoryProblem.NOT_YOURS,
+                            "the latest change is not yours: " + described())
+                    .withRemedy("belt undo " + entry.number());
+        }
+        boolean marked = entry.kind().equals("node") && isMarked();
+        // a node is marked at once, while the record of its operation may come later
+        if (numbered ? marked && isRunning() : marked || isRunning()) {
+            throw new BeltException.Refused(
+                            HistoryProblem.IN_PROGRESS,
+                            described() + ", belongs to an operation that has not ended")
+                    .withRemedy("belt op ls");
+        }
+    }
+
+    private String described() {
+        return "change %d, '%s' by %s".formatted(entry.number(), entry.command(), entry.author());
+    }
+
+    private boolean isOwn() {
+        try {
+            return Operator.of(apis.credentials().certificate()).name().equals(entry.author());
+        } catch (CertificateRejected _) {
+            return false;
+        }
+    }
+
+    private boolean isMarked() throws InterruptedException {
+        return NodeReplacement.isWorkedOn(apis.manager().client().requireNode(entry.id()));
+    }
+
+    private boolean isRunning() throws InterruptedException {
+        try {
+            return new OperationRecords(apis)
+                    .list(invocation.environment().clock().instant()).stream()
+                            .filter(each -> each.state().active() && !each.who().isEmpty())
+                            .anyMatch(each -> name(each.command()).equals(name(entry.command())));
+        } catch (BeltException.MissingCredentials _) {
+            return false; // only administrators see operations, and only they make them
+        }
+    }
+
+    /// `belt up`, `belt node drain`: the history and an operation write options differently.
+    private static String name(String command) {
+        return command.replaceFirst("(?s)^(belt (node |manager )?\\S+).*", "$1");
+    }
+}

@@ -1,0 +1,205 @@
+package belt.operations.diagnosis.support;
+
+import belt.client.ClusterClient;
+import belt.client.HistoryEntry;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.core.Fanout;
+import belt.core.FileFailure;
+import belt.core.Outcome;
+import belt.core.json.Json;
+import belt.operations.access.api.Apis;
+import belt.operations.diagnosis.doctor.Diagnosis;
+import belt.operations.diagnosis.doctor.Examination;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.provider.Machine;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/// Collects what the nodes tell and writes it to a zip file, without secrets. What cannot be read is replaced by the
+/// reason.
+public final class SupportBundle {
+    private static final int MAX_TASKS = 20_000;
+
+    private static final int LOG_LINES = 2_000;
+
+    private final ClusterContext clusterContext;
+    private final Apis apis;
+    private final Map<String, String> files = new ConcurrentSkipListMap<>();
+
+    public SupportBundle(ClusterContext clusterContext, Apis apis) {
+        this.clusterContext = clusterContext;
+        this.apis = apis;
+    }
+
+    /// @throws BeltException.OperationFailed if there is such a file
+    public static void requireNew(Path file) {
+        if (Files.exists(file)) {
+            throw new BeltException.OperationFailed(
+                    SupportProblem.FILE, file + " exists already: it is not replaced");
+        }
+    }
+
+    /// Adds a text, such as the operator's own log.
+    public void add(String name, String text) {
+        files.put(name, Redaction.text(text));
+    }
+
+    /// Asks the managers about the cluster, and each of these machines about itself.
+    public void collect(List<Machine> machines) throws InterruptedException {
+        cluster();
+        List<Fanout.Job<Machine>> jobs =
+                machines.stream()
+                        .map(each -> new Fanout.Job<>(each.name(), () -> node(each)))
+                        .toList();
+
+        for (Outcome<Machine> outcome : new Fanout(clusterContext.limits().parallel()).run(jobs)) {
+            if (outcome instanceof Outcome.Failed<Machine>(var node, var problem)) {
+                add("nodes/" + node + "/silent.txt", problem.getMessage() + "\n");
+            }
+        }
+        files.put("doctor.txt", doctor(machines));
+    }
+
+    private void cluster() throws InterruptedException {
+        ClusterClient client;
+        try {
+            client = apis.manager().client();
+        } catch (BeltException e) {
+            files.put("cluster.txt", "no manager answers: " + e.getMessage() + "\n");
+            return;
+        }
+        document("cluster.json", () -> client.cluster().members());
+        document(
+                "nodes.json",
+                () -> client.nodes().stream().map(each -> each.document().members()).toList());
+        document(
+                "services.json",
+                () -> client.services().stream().map(each -> each.document().members()).toList());
+        document(
+                "tasks.json",
+                () -> tasks(client).stream().map(each -> each.document().members()).toList());
+        document(
+                "networks.json",
+                () -> client.networks().stream().map(each -> each.document().members()).toList());
+        document(
+                "history.json",
+                () -> client.history().stream().map(SupportBundle::summary).toList());
+    }
+
+    /// Of a large service some in each state.
+    private List<TaskSummary> tasks(ClusterClient client) {
+        List<ServiceSummary> services = client.services();
+        if (services.stream().mapToLong(ServiceSummary::desired).sum() <= MAX_TASKS) {
+            return client.tasks(Map.of());
+        }
+        files.put(
+                "tasks.txt",
+                "tasks.json has only some tasks: of each large service the newest in each state\n");
+        return services.stream()
+                .flatMap(each -> client.tasks(each, Map.of()).tasks().stream())
+                .limit(MAX_TASKS)
+                .toList();
+    }
+
+    private static Map<String, Object> summary(HistoryEntry entry) {
+        return new TreeMap<>(
+                Map.of(
+                        "number", entry.number(),
+                        "at", entry.at().toString(),
+                        "author", entry.author(),
+                        "command", entry.command(),
+                        "object", entry.kind() + " " + entry.name(),
+                        "action", entry.action()));
+    }
+
+    /// @throws BeltException if it does not answer: once, and not for each file
+    private Machine node(Machine machine) {
+        String folder = "nodes/" + machine.name() + "/";
+        ClusterClient client = apis.of(machine);
+        client.ping();
+        text(folder + "node.json", () -> client.report("/belt/v1/node"));
+        text(folder + "raft.json", () -> client.report("/belt/v1/raft"));
+        text(folder + "networks.json", () -> client.report("/belt/v1/diagnosis"));
+        text(folder + "metrics.txt", () -> client.report("/metrics"));
+        text(folder + "beltd.log", () -> log(client));
+        return machine;
+    }
+
+    private static String log(ClusterClient client) {
+        try (InputStream log = client.unitLog("beltd", LOG_LINES, false)) {
+            return new String(log.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            return "the connection broke: " + e.getMessage() + "\n";
+        }
+    }
+
+    private String doctor(List<Machine> machines) throws InterruptedException {
+        try {
+            Diagnosis diagnosis = new Examination(clusterContext, apis).runInTurn(machines);
+            var text = new StringBuilder(diagnosis.healthy() ? "healthy\n" : "");
+            diagnosis
+                    .findings()
+                    .forEach(each ->
+                            text.append(String.join(", ", each.nodes()))
+                                    .append(": ")
+                                    .append(each.cause().problem())
+                                    .append("\n  ")
+                                    .append(String.join("\n  ", each.evidence()))
+                                    .append('\n'));
+            return text.toString();
+        } catch (BeltException e) {
+            return e.getMessage() + "\n";
+        }
+    }
+
+    private void document(String name, Supplier<@Nullable Object> read) {
+        text(name, () -> Json.pretty(Redaction.document(read.get())) + "\n");
+    }
+
+    private void text(String name, Supplier<String> read) {
+        try {
+            add(name, read.get());
+        } catch (BeltException e) {
+            files.put(name, "could not be read: " + e.getMessage() + "\n");
+        }
+    }
+
+    /// Writes the file, readable for its owner only.
+    ///
+    /// @throws BeltException.OperationFailed if it exists or cannot be written
+    public void write(Path file) {
+        try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
+                var zip = new ZipOutputStream(out)) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+            for (Map.Entry<String, String> each : files.entrySet()) {
+                zip.putNextEntry(new ZipEntry(each.getKey()));
+                zip.write(each.getValue().getBytes(StandardCharsets.UTF_8));
+                zip.closeEntry();
+            }
+        } catch (IOException e) {
+            throw new BeltException.OperationFailed(
+                    SupportProblem.FILE, file + " cannot be written: " + FileFailure.reason(e), e);
+        }
+    }
+
+    /// The names of the collected files.
+    public List<String> names() {
+        return List.copyOf(files.keySet());
+    }
+}

@@ -1,0 +1,476 @@
+package belt.operations.diagnosis.why;
+
+import belt.client.ClusterClient;
+import belt.client.LogStream;
+import belt.client.NodeSummary;
+import belt.client.NodeVerdict;
+import belt.client.ServiceDocument;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.client.TrialRestore;
+import belt.client.usage.ScalingSummary;
+import belt.core.BeltException;
+import belt.core.Nearest;
+import belt.core.Words;
+import belt.core.spot.SpotLabels;
+import belt.model.group.GroupLabels;
+import belt.model.route.Route;
+import belt.model.scale.Autoscale;
+import belt.operations.access.api.NodeIndex;
+import belt.operations.applications.route.RouteState;
+import belt.operations.applications.route.RouteStates;
+import belt.operations.applications.service.JobRun;
+import belt.operations.applications.service.TaskName;
+import belt.operations.data.volume.BackupHealth;
+import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.state.StateProblem;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Finds the service, task or node that a name means, and asks the cluster what keeps it from working.
+public final class Explainer {
+    /// For a node, the scheduler is asked about so many incomplete services.
+    private static final int MAX_SERVICES = 20;
+
+    /// The last of these lines that is not blank is shown, up to so many characters.
+    private static final int LOG_TAIL = 5;
+
+    private static final int MAX_LOG_LINE = 300;
+
+    private static final int MAX_TASKS = 100;
+
+    private final ClusterClient client;
+    private final InstantSource clock;
+    private final List<ServiceSummary> services;
+    private final NodeIndex nodes;
+
+    public Explainer(ClusterClient client, InstantSource clock) {
+        this.clock = clock;
+        this.client = client;
+        this.services = client.services();
+        this.nodes = new NodeIndex(client);
+    }
+
+    /// Names count before beginnings of ids, a service before a node.
+    ///
+    /// @throws BeltException.NotFound naming the nearest names
+    public Explanation explain(String name) {
+        return findService(name)
+                .map(this::service)
+                .or(() -> nodes.findNamed(name).map(this::node))
+                .or(() -> findInSlot(name).map(this::task))
+                .or(() -> findRouted(name).map(this::service))
+                .or(() -> groups().findGroup(name, nodes::all))
+                .or(() -> client.findService(name).map(this::counted).map(this::service))
+                .or(() -> found(() -> client.requireTask(name)).map(this::task))
+                .or(() -> found(() -> client.requireNode(name)).map(this::node))
+                .orElseThrow(() -> unknown(name));
+    }
+
+    private GroupReasons groups() {
+        return GroupReasons.of(client, clock.instant());
+    }
+
+    /// @param name a service's
+    public Details serviceDetails(String name) {
+        ServiceSummary service = findService(name).orElseThrow(() -> unknown(name));
+        return details(service(service), client.tasks(service, Map.of()));
+    }
+
+    /// @param id a node's
+    public Details nodeDetails(String id) {
+        NodeSummary node = nodes.find(id).orElseThrow(() -> unknown(id));
+        return details(node(node), new TaskSummary.Sample(tasksOn(id), Map.of()));
+    }
+
+    private Details details(Explanation explanation, TaskSummary.Sample sample) {
+        List<TaskSummary> tasks = sample.tasks();
+        List<TaskSummary> first =
+                tasks.stream()
+                        .sorted(
+                                Comparator.comparingInt((TaskSummary task) ->
+                                                Reasons.isLate(task) ? 0 : task.running() ? 1 : 2)
+                                        .thenComparing(
+                                                task ->
+                                                        task.running()
+                                                                ? Instant.MAX
+                                                                : task.state().since(),
+                                                Comparator.reverseOrder())
+                                        .thenComparingLong(TaskSummary::slot))
+                        .limit(MAX_TASKS)
+                        .toList();
+        nodes.read(first.stream().map(TaskSummary::nodeId).toList());
+        List<Details.Task> shown =
+                first.stream()
+                        .map(task ->
+                                new Details.Task(
+                                        name(task),
+                                        hostname(task).orElse(""),
+                                        Reasons.state(task),
+                                        Reasons.hasFailed(task),
+                                        task.state().since()))
+                        .toList();
+        return new Details(
+                explanation,
+                shown,
+                tasks.size()
+                        - shown.size()
+                        + sample.omitted().values().stream().mapToInt(Math::toIntExact).sum());
+    }
+
+    private Optional<ServiceSummary> findService(String nameOrId) {
+        return services.stream()
+                .filter(each -> each.name().equals(nameOrId) || each.id().equals(nameOrId))
+                .findFirst();
+    }
+
+    /// Only the list says how many tasks a service has and wants.
+    private ServiceSummary counted(ServiceSummary service) {
+        return findService(service.id()).orElse(service);
+    }
+
+    /// The service of a host name; of several the one nearest to the root.
+    private Optional<ServiceSummary> findRouted(String host) {
+        return services.stream()
+                .flatMap(service ->
+                        Route.find(service.labels()).stream()
+                                .filter(route -> route.host().equalsIgnoreCase(host))
+                                .map(route -> Map.entry(route.path(), service)))
+                .min(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue);
+    }
+
+    private Optional<TaskSummary> findInSlot(String name) {
+        return TaskName.find(name).stream()
+                .flatMap(slot ->
+                        findService(slot.service()).stream()
+                                .flatMap(service -> slot.tasks(client, service).stream()))
+                .max(Comparator.comparing(TaskSummary::createdAt));
+    }
+
+    private static <T> Optional<T> found(Supplier<T> lookup) {
+        try {
+            return Optional.of(lookup.get());
+        } catch (BeltException.NotFound _) {
+            return Optional.empty();
+        }
+    }
+
+    private BeltException unknown(String name) {
+        List<String> ofStack =
+                services.stream()
+                        .map(ServiceSummary::name)
+                        .filter(each -> each.endsWith("_" + name) || each.startsWith(name + "_"))
+                        .toList();
+        String hint =
+                !ofStack.isEmpty()
+                        ? "a stack's services are called STACK_NAME: " + Risks.named(ofStack)
+                        : Nearest.hint(
+                                name,
+                                Stream.concat(
+                                                services.stream().map(ServiceSummary::name),
+                                                nodes.all().stream().map(NodeSummary::hostname))
+                                        .toList());
+        BeltException problem =
+                new BeltException.NotFound(
+                        StateProblem.NO_MATCH, "there is no service, task or node '" + name + "'");
+        return (hint.isEmpty() ? problem : problem.withDetail(hint)).withRemedy("belt service ls");
+    }
+
+    private Explanation service(ServiceSummary service) {
+        TaskSummary.Sample sample = client.tasks(service, Map.of());
+        List<TaskSummary> tasks = sample.tasks();
+        long complete =
+                tasks.stream().filter(task -> task.state().word().equals("complete")).count();
+        String state =
+                service.isJob()
+                        ? service.running()
+                                + " running, "
+                                + complete
+                                + " complete"
+                                + JobRun.findNext(service).map(next -> "; " + next).orElse("")
+                        : running(sample)
+                                + " of "
+                                + Words.count(Math.toIntExact(service.desired()), "task")
+                                + (service.desired() == 1 ? " runs" : " run");
+        if ((service.isJob() || service.name().equals(GroupLabels.SERVICE))
+                && client.findTrial()
+                        .filter(trial -> trial.suspended().contains(service.name()))
+                        .isPresent()) {
+            var reasons =
+                    new ArrayList<>(
+                            List.of(
+                                    "this cluster is a trial restore, so it does not run automatically"));
+            reasons.addAll(Reasons.ofTasks(tasks, task -> name(task) + on(task)));
+            return new Explanation(
+                    "service",
+                    service.name(),
+                    "suspended",
+                    reasons,
+                    List.of(),
+                    TrialRestore.RESUME);
+        }
+        return withBackups(
+                withScaling(
+                        withRoutes(
+                                ofTasks("service", service.name(), state, service, sample),
+                                service),
+                        service),
+                service);
+    }
+
+    private Explanation withBackups(Explanation why, ServiceSummary service) {
+        var reasons = new ArrayList<>(why.reasons());
+        reasons.addAll(BackupHealth.explain(client, services, service, clock.instant()));
+        return new Explanation(
+                why.kind(), why.name(), why.state(), reasons, why.nodes(), why.next());
+    }
+
+    private static long running(TaskSummary.Sample sample) {
+        return sample.omittedRunning()
+                + sample.tasks().stream()
+                        .filter(task -> task.running() && task.desired().equals("running"))
+                        .count();
+    }
+
+    private Explanation withScaling(Explanation why, ServiceSummary service) {
+        Autoscale scale = new ServiceDocument(service.spec()).autoscale().orElse(null);
+        if (scale == null) {
+            return why;
+        }
+        var reasons = new ArrayList<>(why.reasons());
+        ScalingSummary scaling =
+                found(() -> client.scaling(service))
+                        .orElse(new ScalingSummary("the leader's beltd is too old for that", null));
+        reasons.add("it has " + scale.range() + " replicas by its load: " + scaling.state());
+        ScalingSummary.Step last = scaling.last();
+        if (last != null) {
+            reasons.add(
+                    "it went from %d to %d at %s; %s"
+                            .formatted(
+                                    last.from(),
+                                    last.to(),
+                                    last.at().truncatedTo(ChronoUnit.SECONDS),
+                                    last.reason()));
+        }
+        return new Explanation(
+                why.kind(),
+                why.name(),
+                why.state(),
+                reasons,
+                why.nodes(),
+                why.reasons().isEmpty() ? "belt top " + service.name() : why.next());
+    }
+
+    private Explanation withRoutes(Explanation why, ServiceSummary service) {
+        List<RouteState> troubled =
+                RouteStates.of(client, List.of(service), clock.instant()).stream()
+                        .filter(each -> !each.problem().isEmpty())
+                        .toList();
+        return new Explanation(
+                why.kind(),
+                why.name(),
+                why.state(),
+                Stream.concat(
+                                why.reasons().stream(),
+                                troubled.stream().map(RouteState::problem).distinct())
+                        .toList(),
+                why.nodes(),
+                troubled.stream()
+                        .map(RouteState::next)
+                        .filter(next -> !next.isEmpty() && why.reasons().isEmpty())
+                        .findFirst()
+                        .orElse(why.next()));
+    }
+
+    private Explanation task(TaskSummary task) {
+        ServiceSummary service = counted(client.requireService(task.serviceId()));
+        var slot = new TaskName(service.name(), TaskName.slotOf(task), "");
+        var ofSlot = new TaskSummary.Sample(slot.tasks(client, service), Map.of());
+        String error = Reasons.hasFailed(task) ? Reasons.error(task) : "";
+        return ofTasks("task", name(task), task.state().word() + on(task) + error, service, ofSlot);
+    }
+
+    private Explanation ofTasks(
+            String kind,
+            String name,
+            String state,
+            ServiceSummary service,
+            TaskSummary.Sample sample) {
+        List<TaskSummary> tasks = sample.tasks();
+        boolean nowhere =
+                service.mode().startsWith("global")
+                        && !service.awaitsFirstRun()
+                        && service.desired() == 0
+                        && tasks.stream().noneMatch(task -> task.desired().equals("complete"));
+        List<NodeVerdict> verdicts = nowhere ? client.placement(service) : verdicts(service, tasks);
+        // what failed before has nothing to do with a task that finds no node
+        List<TaskSummary> telling =
+                verdicts.isEmpty() || kind.equals("task")
+                        ? tasks
+                        : tasks.stream().filter(task -> !Reasons.hasFailed(task)).toList();
+        var reasons = new ArrayList<>(Reasons.ofTasks(telling, task -> name(task) + on(task)));
+        reasons.addAll(Reasons.ofOmitted(sample.omitted()));
+        // by these tasks: the service's own count was read before them
+        boolean whole = running(sample) >= (kind.equals("task") ? 1 : service.desired());
+        List<TaskSummary> ended =
+                service.isJob() || !verdicts.isEmpty() || whole
+                        ? List.of()
+                        : tasks.stream()
+                                .filter(task -> task.state().word().equals("complete"))
+                                .toList();
+        if (!ended.isEmpty()) {
+            reasons.add(
+                    Words.count(ended.size(), "task")
+                            + " ended with exit code 0: a service's program must stay in the foreground, or else be a job");
+        }
+        if (service.document().text("UpdateStatus", "State").endsWith("paused")) {
+            reasons.add(service.document().text("UpdateStatus", "Message"));
+        }
+        if (tasks.stream().anyMatch(Reasons::hasFailed)
+                && tasks.stream().allMatch(task -> task.desired().equals("shutdown"))) {
+            reasons.add("its restart policy allows no further attempt");
+        }
+        reasons.addAll(Reasons.ofPlacement(verdicts));
+        Optional<ClaimReason> claim = ClaimReason.find(client, service, tasks, nodes);
+        claim.map(ClaimReason::reason).ifPresent(reasons::add);
+        if (claim.isEmpty() && !verdicts.isEmpty() && !service.mode().startsWith("global")) {
+            reasons.addAll(groups().ofAll());
+        }
+        Stream.concat(Reasons.findLastFailed(telling).stream(), ended.stream())
+                .max(Comparator.comparing(task -> task.state().since()))
+                .flatMap(this::findLastLogLine)
+                .ifPresent(line -> reasons.add("its last log line: " + line));
+        boolean logged =
+                !ended.isEmpty()
+                        || telling.stream().anyMatch(task -> task.state().word().equals("failed"));
+        return new Explanation(
+                kind,
+                name,
+                state,
+                reasons,
+                verdicts,
+                claim.map(ClaimReason::next)
+                        .orElse((logged ? "belt logs " : "belt service ps ") + service.name()));
+    }
+
+    /// Empty unless a task finds no node. Every task is unplaced for a moment, also the one that replaces a failed one.
+    private List<NodeVerdict> verdicts(ServiceSummary service, List<TaskSummary> tasks) {
+        List<TaskSummary> unplaced = tasks.stream().filter(Reasons::isUnplaced).toList();
+        List<NodeVerdict> verdicts = unplaced.isEmpty() ? List.of() : client.placement(service);
+        return Reasons.areAboutToBePlaced(unplaced, verdicts) ? List.of() : verdicts;
+    }
+
+    /// Empty too if its node is down or the logs cannot be read: the explanation stands without them.
+    private Optional<String> findLastLogLine(TaskSummary task) {
+        if (!Set.of("failed", "complete").contains(task.state().word())
+                || nodes.find(task.nodeId()).filter(NodeSummary::ready).isEmpty()) {
+            return Optional.empty();
+        }
+        String last = "";
+        try (LogStream lines = client.taskLogs(task.id(), LOG_TAIL, false)) {
+            for (var line = lines.next(); line.isPresent(); line = lines.next()) {
+                last = line.get().text().isBlank() ? last : line.get().text().strip();
+            }
+        } catch (BeltException _) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                        last.length() > MAX_LOG_LINE ? last.substring(0, MAX_LOG_LINE) + "…" : last)
+                .filter(line -> !line.isEmpty());
+    }
+
+    private Explanation node(NodeSummary node) {
+        String name = node.hostname();
+        if (node.waits()) {
+            return new Explanation(
+                    "node",
+                    name,
+                    "waits for approval",
+                    List.of(),
+                    List.of(),
+                    "belt node accept " + name);
+        }
+        List<TaskSummary> tasks = tasksOn(node.id());
+        var reasons = new ArrayList<String>();
+        String next = "belt node ps " + name;
+        if (!node.availability().equals("active")) {
+            reasons.add("it gets no tasks: its availability is " + node.availability());
+            next = "belt node update --availability active " + name;
+        }
+        String drained = node.document().text("Spec", "Labels", SpotLabels.DRAIN_REASON);
+        if (!drained.isEmpty()) {
+            reasons.add("the leader has drained it: " + drained);
+            next = "belt node ps " + name;
+        }
+        if (node.standing() instanceof NodeSummary.Standing(_, var reachability)
+                && reachability.equals("unreachable")) {
+            reasons.add("the leader does not reach its Raft server");
+            next = "belt logs --unit beltd " + name;
+        }
+        if (node.role().equals("manager") && !node.manager()) {
+            reasons.add("it is to be a manager, and has no certificate or no vote for that yet");
+            next = "belt logs --unit beltd " + name;
+        }
+        if (!node.ready()) {
+            reasons.addFirst(
+                    "the leader says: "
+                            + (node.message().isEmpty() ? "not heard yet" : node.message()));
+            reasons.addAll(groups().ofNode(name));
+            return new Explanation(
+                    "node", name, node.state(), reasons, List.of(), "belt doctor " + name);
+        }
+        reasons.addAll(Reasons.ofTasks(tasks, this::name));
+        reasons.addAll(refusedOn(name));
+        int running = (int) tasks.stream().filter(TaskSummary::running).count();
+        return new Explanation(
+                "node",
+                name,
+                "ready, runs " + Words.count(running, "task"),
+                reasons,
+                List.of(),
+                next);
+    }
+
+    private List<String> refusedOn(String node) {
+        return services.stream()
+                .filter(service -> service.missing() > 0)
+                .limit(MAX_SERVICES)
+                .flatMap(service ->
+                        client.placement(service).stream()
+                                .filter(each ->
+                                        each.hostname().equals(node) && !each.obstacles().isEmpty())
+                                .map(each ->
+                                        service.name()
+                                                + " lacks a task that cannot run here: "
+                                                + String.join("; ", each.reasons())))
+                .toList();
+    }
+
+    private List<TaskSummary> tasksOn(String node) {
+        return client.tasks(Map.of("node", List.of(node)));
+    }
+
+    private String name(TaskSummary task) {
+        return findService(task.serviceId())
+                .map(service -> service.name() + "." + TaskName.slotOf(task))
+                .orElse(task.id());
+    }
+
+    private String on(TaskSummary task) {
+        return hostname(task).map(name -> " on " + name).orElse("");
+    }
+
+    private Optional<String> hostname(TaskSummary task) {
+        return nodes.find(task.nodeId()).map(NodeSummary::hostname);
+    }
+}

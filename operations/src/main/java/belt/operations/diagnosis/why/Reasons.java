@@ -1,0 +1,162 @@
+package belt.operations.diagnosis.why;
+
+import belt.client.NodeVerdict;
+import belt.client.NodeVerdict.Obstacle;
+import belt.client.TaskSummary;
+import belt.core.Words;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Puts tasks and the scheduler's verdicts into a few sentences, however many there are. Pure functions.
+final class Reasons {
+    private static final Set<String> FAILED = Set.of("failed", "rejected", "orphaned");
+    private static final int MAX_GROUPS = 8;
+
+    private Reasons() {}
+
+    /// How many nodes fail each rule, and the smallest change with which one fits.
+    ///
+    /// @param verdicts the nearest miss first
+    static List<String> ofPlacement(List<NodeVerdict> verdicts) {
+        String all = " of " + Words.count(verdicts.size(), "node") + ": ";
+        var lines =
+                new ArrayList<>(
+                        grouped(
+                                verdicts.stream()
+                                        .flatMap(each -> each.obstacles().stream())
+                                        .map(Obstacle::summary),
+                                count -> count + all));
+        verdicts.stream()
+                .filter(node ->
+                        node.obstacles().stream().noneMatch(each -> each.change().isEmpty()))
+                .findFirst()
+                .filter(node -> !node.obstacles().isEmpty())
+                .ifPresent(node ->
+                        lines.add(
+                                node.hostname()
+                                        + " fits if you "
+                                        + String.join(
+                                                " and ",
+                                                node.obstacles().stream()
+                                                        .map(Obstacle::change)
+                                                        .toList())));
+        return lines;
+    }
+
+    /// The tasks that are to run and do not, and the latest failure.
+    ///
+    /// @param place names a task and its node
+    static List<String> ofTasks(List<TaskSummary> tasks, Function<TaskSummary, String> place) {
+        Set<String> stopping =
+                tasks.stream()
+                        .filter(task -> task.running() && task.desired().equals("shutdown"))
+                        .map(Reasons::slot)
+                        .collect(Collectors.toSet());
+        var lines =
+                new ArrayList<>(
+                        grouped(
+                                tasks.stream()
+                                        .filter(Reasons::isLate)
+                                        .map(task ->
+                                                task.state().word().equals("ready")
+                                                                && stopping.contains(slot(task))
+                                                        ? "ready: it starts when the previous task has stopped"
+                                                        : state(task)),
+                                count -> Words.count(count, "task") + " "));
+        List<TaskSummary> failed = tasks.stream().filter(Reasons::hasFailed).toList();
+        findLastFailed(tasks)
+                .ifPresent(last ->
+                        lines.add(
+                                "%s failed, the last was %s at %s%s"
+                                        .formatted(
+                                                Words.count(failed.size(), "task"),
+                                                place.apply(last),
+                                                last.state()
+                                                        .since()
+                                                        .truncatedTo(ChronoUnit.SECONDS),
+                                                error(last))));
+        return lines;
+    }
+
+    private static String slot(TaskSummary task) {
+        return task.serviceId() + "." + task.slot() + "." + task.nodeId();
+    }
+
+    /// The tasks of a large service that were not read, and that failed or are to run.
+    static List<String> ofOmitted(Map<String, Long> omitted) {
+        var counts = new LinkedHashMap<String, Long>();
+        omitted.forEach((states, count) -> {
+            String state = states.substring(0, states.indexOf('/'));
+            if (FAILED.contains(state)
+                    || !state.equals("running") && states.matches(".*/(ready|running)")) {
+                counts.merge(state, count, Long::sum);
+            }
+        });
+        return counts.entrySet().stream()
+                .map(each -> each.getValue() + " older ones " + each.getKey() + " too")
+                .toList();
+    }
+
+    static Optional<TaskSummary> findLastFailed(List<TaskSummary> tasks) {
+        return tasks.stream()
+                .filter(Reasons::hasFailed)
+                .max(Comparator.comparing(task -> task.state().since()));
+    }
+
+    /// A task's error with a colon in front; empty if it has none.
+    static String error(TaskSummary task) {
+        String error = task.state().error().replaceFirst("[:\\s]+$", "");
+        return error.isEmpty() ? "" : ": " + error;
+    }
+
+    static boolean hasFailed(TaskSummary task) {
+        return FAILED.contains(task.state().word());
+    }
+
+    static boolean isUnplaced(TaskSummary task) {
+        return isLate(task) && Set.of("new", "pending").contains(task.state().word());
+    }
+
+    /// Whether the scheduler has refused none of them, and a node would take one.
+    static boolean areAboutToBePlaced(List<TaskSummary> unplaced, List<NodeVerdict> verdicts) {
+        return unplaced.stream().allMatch(task -> error(task).isEmpty())
+                && verdicts.stream().anyMatch(node -> node.obstacles().isEmpty());
+    }
+
+    static boolean isLate(TaskSummary task) {
+        return Set.of("ready", "running", "complete").contains(task.desired())
+                && !task.running()
+                && !hasFailed(task)
+                && !task.state().word().equals("complete");
+    }
+
+    /// `pending: no suitable node`.
+    static String state(TaskSummary task) {
+        TaskSummary.State state = task.state();
+        if (state.word().equals("ready") && task.desired().equals("ready")) {
+            return "ready: it starts after the restart delay";
+        }
+        return state.word() + error(task);
+    }
+
+    /// Equal texts once, the most frequent first.
+    private static List<String> grouped(Stream<String> texts, IntFunction<String> prefix) {
+        var counts = new LinkedHashMap<String, Integer>();
+        texts.forEach(text -> counts.merge(text, 1, Integer::sum));
+        return counts.entrySet().stream()
+                .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
+                .limit(MAX_GROUPS)
+                .map(each -> prefix.apply(each.getValue()) + each.getKey())
+                .toList();
+    }
+}

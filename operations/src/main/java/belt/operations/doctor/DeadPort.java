@@ -1,7 +1,0 @@
-package belt.operations.doctor;
-
-/// A published port of a node that clients do not get through.
-///
-/// @param port `8080/tcp`
-/// @param seen what became of their packets
-public record DeadPort(String node, String port, String seen, Cause cause) {}

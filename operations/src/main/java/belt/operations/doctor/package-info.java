@@ -1,5 +1,0 @@
-/// Finds out why containers on different nodes cannot reach each other.
-@NullMarked
-package belt.operations.doctor;
-
-import org.jspecify.annotations.NullMarked;

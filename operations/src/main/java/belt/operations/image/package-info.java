@@ -1,5 +1,0 @@
-/// Images that the cluster keeps itself: built from a folder, pushed, or pulled once.
-@NullMarked
-package belt.operations.image;
-
-import org.jspecify.annotations.NullMarked;

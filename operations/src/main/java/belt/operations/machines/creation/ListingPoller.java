@@ -1,0 +1,187 @@
+package belt.operations.machines.creation;
+
+import belt.core.BeltException;
+import belt.provider.Batch;
+import belt.provider.Capability;
+import belt.provider.Machine;
+import belt.provider.MachineState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Polls the provider, with one listing at a time for all machines, and records the result.
+final class ListingPoller {
+    private final CreationContext context;
+    private final Creation creation;
+    private final CreateCalls calls;
+    private final CreationErrors creationErrors;
+    private final Set<String> lagging;
+
+    ListingPoller(
+            CreationContext context,
+            Creation creation,
+            CreateCalls calls,
+            CreationErrors creationErrors) {
+        this.context = context;
+        this.creation = creation;
+        this.calls = calls;
+        this.creationErrors = creationErrors;
+        this.lagging = lagging();
+    }
+
+    /// Ids that are in the journal and not in the inventory: belt was killed before it wrote them there.
+    private Set<String> lagging() {
+        var ids = new HashSet<String>();
+        creation.items().stream().filter(Item::isThere).map(Item::id).forEach(ids::add);
+        if (!ids.isEmpty()) {
+            context.ledger().machines().stream().map(Machine::id).forEach(ids::remove);
+        }
+        return ids;
+    }
+
+    /// Brings the inventory up to date where it lags behind the journal.
+    void catchUp() throws InterruptedException {
+        if (!lagging.isEmpty()) {
+            note(ListingMatch.take(context, creation));
+        }
+    }
+
+    /// Finds out the result of requests without a reply: repeats them where the provider allows it, then polls listings
+    /// until they can be trusted.
+    void clearUp() throws InterruptedException {
+        if (context.provider().type().can(Capability.IDEMPOTENT_CREATE)) {
+            for (Batch call : creation.unanswered()) {
+                context.stop().check();
+                calls.repeat(call);
+            }
+        }
+        while (!creation.unanswered().isEmpty()) {
+            context.stop().check();
+            note(ListingMatch.take(context, creation));
+            boolean settled = context.settledSince(creation.doubtful());
+            for (Batch call : creation.unanswered()) {
+                if (isComplete(call)) {
+                    creation.request(CreationLine.ANSWERED, call, Map.of());
+                } else if (settled) {
+                    creation.request(
+                            CreationLine.REFUSED,
+                            call,
+                            Map.of("reason", "the provider has none of it"));
+                }
+            }
+            if (!creation.unanswered().isEmpty()) {
+                context.pause("what became of a call whose reply was lost");
+            }
+        }
+    }
+
+    private boolean isComplete(Batch call) {
+        return call.names().stream()
+                .allMatch(name ->
+                        creation.find(name).stream().allMatch(item -> !item.id().isEmpty()));
+    }
+
+    /// Polls until all are active and the result of every call is known.
+    ///
+    /// @return false if an existing machine has vanished
+    boolean awaitActive() throws InterruptedException {
+        Instant deadline = context.now().plus(context.timeout());
+        while (true) {
+            context.stop().check();
+            ListingMatch seen = ListingMatch.take(context, creation);
+            note(seen);
+            if (vanished(seen)) {
+                return false;
+            }
+            List<Item> waiting =
+                    creation.items().stream()
+                            .filter(item ->
+                                    !item.stage().isAtLeast(Stage.ADDRESSED) && !item.unmade())
+                            .toList();
+            boolean quiet =
+                    context.settledSince(creation.doubtful())
+                            && seen.surplus().isEmpty()
+                            && creation.removing().isEmpty();
+            if (waiting.isEmpty() && quiet) {
+                return true;
+            }
+            if (!context.now().isBefore(deadline)) {
+                throw new BeltException.StillRunning(
+                                CreationProblem.NOT_ACTIVE,
+                                waiting.size() + " machines are not active yet")
+                        .withRemedy("belt resume");
+            }
+            waiting.forEach(
+                    item -> context.progress().state(item.name(), "waiting for an address"));
+            context.pause(waiting.size() + " machines to become active");
+        }
+    }
+
+    /// Records a listing, and removes duplicate machines.
+    private void note(ListingMatch seen) throws InterruptedException {
+        context.ledger()
+                .put(
+                        seen.machines().values().stream()
+                                .filter(machine -> lagging.remove(machine.id()))
+                                .toList());
+        var allocated = new ArrayList<Machine>();
+        var unfinished = new ArrayList<Machine>();
+        var addressed = new ArrayList<Machine>();
+        for (Machine machine : seen.machines().values()) {
+            Item item = creation.find(machine.name()).orElse(null);
+            if (item == null || item.stage().isAtLeast(Stage.ADDRESSED)) {
+                continue;
+            }
+            if (machine.state() == MachineState.FAILED) {
+                if (!item.unmade()) {
+                    calls.failed(machine.name(), givenUp(machine));
+                }
+            } else if (isReady(machine)) {
+                addressed.add(machine);
+            } else if (item.unmade()) {
+                // its call has failed, so nobody finishes it: only another call does
+                unfinished.add(machine);
+            } else if (item.id().isEmpty()) {
+                allocated.add(machine);
+            }
+        }
+        creation.write(CreationLine.ALLOCATED, allocated);
+        context.ledger().put(allocated);
+        context.ledger().put(unfinished);
+        context.ledger().put(addressed);
+        creation.write(CreationLine.ADDRESSED, addressed);
+        addressed.forEach(machine -> {
+            creationErrors.clear(machine.name());
+            context.progress().state(machine.name(), "active");
+        });
+        creation.forgetRemoved(seen.surplus());
+        Removal.remove(context, creation, seen.surplus());
+    }
+
+    private static boolean isReady(Machine machine) {
+        return !machine.addresses().isEmpty() && machine.state() != MachineState.NEW;
+    }
+
+    private static BeltException givenUp(Machine machine) {
+        String why = machine.stateReason();
+        return new BeltException.OperationFailed(
+                CreationProblem.PROVIDER_GAVE_UP,
+                machine.name() + ": the provider gave up on it" + (why == null ? "" : ": " + why));
+    }
+
+    /// Machines with an id that settled listings do not show.
+    private boolean vanished(ListingMatch seen) {
+        boolean any = false;
+        Set<String> there = seen.machines().keySet();
+        for (Item item : creation.items()) {
+            if (item.isThere() && !there.contains(item.name()) && context.settledSince(item.at())) {
+                creation.write(CreationLine.VANISHED, item.name(), Map.of("id", item.id()));
+                any = true;
+            }
+        }
+        return any;
+    }
+}

@@ -1,0 +1,207 @@
+package belt.operations.machines.firewall;
+
+import belt.client.NodeSummary;
+import belt.operations.machines.firewall.RuleRecord.Entry;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.provider.Capability;
+import belt.provider.ClusterRules;
+import belt.provider.FirewallPlan;
+import belt.provider.FirewallPlan.Kind;
+import belt.provider.FirewallRule;
+import belt.provider.FirewallRule.Members;
+import belt.provider.FirewallRule.Protocol;
+import belt.provider.FirewallRule.Source;
+import belt.provider.Machine;
+import belt.provider.MachineProvider;
+import belt.provider.PortRange;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// A cluster's firewall at one provider: the wanted rules, compared with the current ones.
+///
+/// @param clusterContext the cluster
+/// @param provider opened
+/// @param operators where SSH and the API are reached from
+/// @param published ports that the operator opens to everybody; empty for those that are open now
+/// @param nodes the cluster's nodes; empty if unknown, then the present managers stay
+public record ClusterFirewall(
+        ClusterContext clusterContext,
+        MachineProvider provider,
+        List<String> operators,
+        Optional<List<PortRange>> published,
+        Optional<List<NodeSummary>> nodes) {
+    private static final int SSH = 22;
+    private static final String PUBLISHED = "published";
+
+    /// What would change.
+    ///
+    /// @param rules the rules
+    /// @param managers the machines that rules for managers hold for
+    /// @param moves machines for which they start or stop holding
+    public record Plan(FirewallPlan rules, List<Machine> managers, List<FirewallChange> moves) {
+        public boolean isEmpty() {
+            return rules.isEmpty() && moves.stream().allMatch(row -> row.kind() == Kind.KEEP);
+        }
+
+        public List<FirewallChange> rows() {
+            var rows = new ArrayList<>(rules.changes().stream().map(FirewallChange::of).toList());
+            rows.addAll(moves);
+            return rows;
+        }
+    }
+
+    public Plan plan() throws InterruptedException {
+        Optional<Set<String>> managers = nodes.map(SiteRules::managers);
+        FirewallPlan rules = provider.firewall(rules(published.orElse(List.of())));
+        if (published.isEmpty()) {
+            Set<PortRange> open = open(rules);
+            rules = open.isEmpty() ? rules : provider.firewall(rules(open));
+        }
+        if (!provider.type().can(Capability.MANAGER_RULES)) {
+            return new Plan(rules, List.of(), List.of());
+        }
+        Set<String> now = provider.managers();
+        var wanted = new ArrayList<Machine>();
+        var moves = new ArrayList<FirewallChange>();
+        for (Machine machine : own()) {
+            boolean was = now.contains(machine.id());
+            boolean is = managers.map(names -> names.contains(machine.name())).orElse(was);
+            if (is) {
+                wanted.add(machine);
+            }
+            if (is || was) {
+                Kind kind = is && was ? Kind.KEEP : is ? Kind.ADD : Kind.REMOVE;
+                moves.add(FirewallChange.manager(kind, machine.name()));
+            }
+        }
+        return new Plan(rules, wanted, moves);
+    }
+
+    /// Managers first: access that a rule for all machines gave must not be lost before the rule for managers holds.
+    public void apply(Plan plan) throws InterruptedException {
+        boolean tellsManagers = provider.type().can(Capability.MANAGER_RULES);
+        if (tellsManagers) {
+            provider.managers(plan.managers());
+        }
+        record(true);
+        provider.apply(plan.rules());
+        record(false);
+        if (tellsManagers) {
+            provider.managers(plan.managers()); // a group may have been made just now
+        }
+    }
+
+    /// Records whose the rules are, if the plan changes none.
+    public void record() {
+        record(false);
+    }
+
+    private void record(boolean pending) {
+        new RuleRecord(clusterContext.cluster()).save(provider.type().name(), kept(), pending);
+        nodes.map(SiteRules::managers).ifPresent(new SiteRules(clusterContext)::remember);
+    }
+
+    /// The rules that belt needs by itself. One that `published` names too is the operator's from now on.
+    private List<Entry> kept() {
+        String name = provider.type().name();
+        List<Entry> before = new RuleRecord(clusterContext.cluster()).entries(name);
+        var kept = new KeptRules(clusterContext);
+        List<NodeSummary> all = nodes.orElse(List.of());
+        Set<String> members = all.stream().map(NodeSummary::hostname).collect(Collectors.toSet());
+        var entries = new ArrayList<Entry>();
+        for (Purpose purpose : Purpose.values()) {
+            List<FirewallRule> rules =
+                    switch (purpose) {
+                        case PUBLISHED -> kept.recorded(name, purpose);
+                        case SITES ->
+                                new SiteRules(clusterContext)
+                                        .wanted(name, members, SiteRules.managers(all));
+                        case MONITOR -> forOperators(kept.recorded(name, purpose));
+                    };
+            List<FirewallRule> theirs =
+                    published
+                            .map(ports -> ClusterRules.published(ports, PUBLISHED))
+                            .orElseGet(() ->
+                                    before.stream()
+                                            .filter(each -> !each.own())
+                                            .map(Entry::rule)
+                                            .toList());
+            rules.forEach(
+                    rule -> entries.add(new Entry(purpose, rule, !KeptRules.has(theirs, rule))));
+        }
+        return entries;
+    }
+
+    /// The same rules, with the present operators in place of the former ones.
+    private List<FirewallRule> forOperators(List<FirewallRule> rules) {
+        var moved = new LinkedHashSet<FirewallRule>();
+        for (FirewallRule rule : rules) {
+            if (rule.from() instanceof Source.Range) {
+                moved.addAll(ClusterRules.monitor(operators, rule.fromPort(), false));
+            } else {
+                moved.add(rule);
+            }
+        }
+        return List.copyOf(moved);
+    }
+
+    private List<Machine> own() {
+        return clusterContext.cluster().inventory().machines().stream()
+                .filter(machine -> machine.provider().equals(provider.type().name()))
+                .toList();
+    }
+
+    private List<FirewallRule> rules(Collection<PortRange> ports) {
+        var rules = new ArrayList<>(ClusterRules.of(operators, sshPorts(), List.of()));
+        var more = new ArrayList<>(ClusterRules.published(ports, PUBLISHED));
+        kept().forEach(entry -> more.add(entry.rule()));
+        for (FirewallRule rule : more) {
+            if (!KeptRules.has(rules, rule)) {
+                rules.add(rule);
+            }
+        }
+        return rules;
+    }
+
+    private Set<Integer> sshPorts() {
+        Set<Integer> ports = new LinkedHashSet<>();
+        own().forEach(machine -> ports.add(machine.ssh().port()));
+        return ports.isEmpty() ? Set.of(SSH) : ports;
+    }
+
+    /// Ports that the operator has opened to everybody, and that are none of belt's own.
+    private Set<PortRange> open(FirewallPlan plan) {
+        List<FirewallRule> belts =
+                new RuleRecord(clusterContext.cluster())
+                        .entries(provider.type().name()).stream()
+                                .filter(Entry::own)
+                                .map(Entry::rule)
+                                .toList();
+        var open = new LinkedHashSet<PortRange>();
+        for (FirewallPlan.Change change : plan.changes()) {
+            FirewallRule rule = change.rule();
+            if (change.kind() == Kind.REMOVE
+                    && rule.from() instanceof Source.Range range
+                    && range.isEverybody()
+                    && rule.to() == Members.ALL
+                    && rule.protocol() != Protocol.ICMP
+                    && !KeptRules.has(belts, rule)) {
+                open.add(new PortRange(rule.protocol(), rule.fromPort(), rule.toPort()));
+            }
+        }
+        open.removeIf(this::exposesNodes);
+        return open;
+    }
+
+    /// A single TCP port of beltd's may be open on purpose, for nodes that belt did not make; not so the API.
+    private boolean exposesNodes(PortRange range) {
+        boolean single = range.protocol() == Protocol.TCP && range.first() == range.last();
+        return sshPorts().stream().anyMatch(port -> range.covers(Protocol.TCP, port))
+                || (single ? range.first() == ClusterRules.API : ClusterRules.isBelts(range));
+    }
+}

@@ -1,0 +1,218 @@
+package belt.operations.machines.firewall;
+
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterSites;
+import belt.operations.workspace.cluster.Nodes;
+import belt.provider.ClusterRules;
+import belt.provider.FirewallRule;
+import belt.provider.Machine;
+import belt.provider.MachineProvider;
+import belt.provider.Site;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// Keeps the rules between sites at every provider. They begin with the first join to a cluster whose machines are in
+/// several sites, follow the managers, and end when the machines of one site are left.
+public final class SiteRules {
+    private final ClusterContext clusterContext;
+    private final KeptRules kept;
+    private final RuleRecord record;
+
+    public SiteRules(ClusterContext clusterContext) {
+        this.clusterContext = clusterContext;
+        this.kept = new KeptRules(clusterContext);
+        this.record = new RuleRecord(clusterContext.cluster());
+    }
+
+    /// The names of the nodes that are managers, are becoming one, or still vote.
+    public static Set<String> managers(List<NodeSummary> nodes) {
+        return nodes.stream()
+                .filter(node -> node.manager() || node.role().equals("manager") && !node.waits())
+                .map(NodeSummary::hostname)
+                .collect(Collectors.toSet());
+    }
+
+    /// Sets the rules before machines join or are promoted.
+    ///
+    /// @param managers the names of all managers afterwards; asked only if there are rules to set
+    /// @throws BeltException if a provider needs other rules and does not take them
+    public void admit(Supplier<Set<String>> managers) throws InterruptedException {
+        Layout layout = layout();
+        if (layout.sites().size() > 1 && !kept.providers().isEmpty()) {
+            record.saveManagers(managers.get());
+            for (String provider : kept.providers()) {
+                set(provider, layout.rules(provider, record.managers()));
+            }
+        }
+    }
+
+    /// The same before a provider makes machines that join by themselves. Those that want to be managers wait for
+    /// approval, and are admitted then.
+    ///
+    /// @param sites where they will be
+    public void admit(MachineProvider provider, List<Site> sites) throws InterruptedException {
+        String name = provider.type().name();
+        Layout layout = layout();
+        if (layout.places().heeds(name)) {
+            sites.forEach(site -> layout.add(name, site.name()));
+        }
+        if (layout.sites().size() < 2) {
+            return;
+        }
+        if (kept.hasFirewall(name)) {
+            say(kept.set(provider, Purpose.SITES, layout.rules(name, record.managers())));
+        }
+        for (String other : kept.providers()) {
+            if (!other.equals(name)) {
+                set(other, layout.rules(other, record.managers()));
+            }
+        }
+    }
+
+    /// Takes back what a former manager had.
+    public void dismiss(String manager) throws InterruptedException {
+        var managers = new HashSet<>(record.managers());
+        if (managers.remove(manager)) {
+            record.saveManagers(managers);
+            follow();
+        }
+    }
+
+    /// Brings rules that exist up to date with the inventory, after machines were made, started, stopped or removed. A
+    /// provider that cannot be reached is reported, with the command that repairs the rules.
+    public void follow() throws InterruptedException {
+        if (!exist() || clusterContext.cluster().inventory().machines().isEmpty()) {
+            return; // without machines the whole firewall goes
+        }
+        Layout layout = layout();
+        var managers = new HashSet<>(record.managers());
+        managers.retainAll(layout.machines().keySet()); // a later machine may take the name
+        record.saveManagers(managers);
+        for (String provider : kept.providers()) {
+            try {
+                set(provider, layout.rules(provider, managers));
+            } catch (BeltException e) {
+                clusterContext
+                        .out()
+                        .warn(
+                                "the rules between sites at "
+                                        + provider
+                                        + " are as before: "
+                                        + e.getMessage()
+                                        + "; belt firewall apply sets them");
+            }
+        }
+    }
+
+    /// Whether any provider has rules between sites.
+    public boolean exist() {
+        return record.providers().stream()
+                .anyMatch(provider -> !kept.recorded(provider, Purpose.SITES).isEmpty());
+    }
+
+    /// The rules that a provider should have now.
+    ///
+    /// @param members the names of the cluster's nodes; empty if no manager answers
+    /// @param managers the names of its managers; empty if no manager answers
+    public List<FirewallRule> wanted(String provider, Set<String> members, Set<String> managers) {
+        Layout layout = layout();
+        long sites =
+                layout.machines().entrySet().stream()
+                        .filter(each -> members.contains(each.getKey()))
+                        .map(each -> layout.site(each.getValue()))
+                        .distinct()
+                        .count();
+        return sites > 1 || exist()
+                ? layout.rules(provider, managers.isEmpty() ? record.managers() : managers)
+                : List.of();
+    }
+
+    /// Records who the managers are, once rules were set by {@link #wanted}.
+    public void remember(Set<String> managers) {
+        if (!managers.isEmpty() && exist()) {
+            record.saveManagers(managers);
+        }
+    }
+
+    /// What differs from {@link #wanted} at each provider.
+    public List<RuleChange> plan(Set<String> members, Set<String> managers)
+            throws InterruptedException {
+        var changes = new ArrayList<RuleChange>();
+        for (String provider : kept.providers()) {
+            changes.add(kept.plan(provider, Purpose.SITES, wanted(provider, members, managers)));
+        }
+        changes.removeIf(RuleChange::isEmpty);
+        return changes;
+    }
+
+    private void set(String provider, List<FirewallRule> rules) throws InterruptedException {
+        if (!kept.isSet(provider, Purpose.SITES, rules)) {
+            say(kept.set(provider, Purpose.SITES, rules));
+        }
+    }
+
+    private void say(RuleChange change) {
+        if (!change.isEmpty()) {
+            clusterContext.out().say(change.planned().line());
+        }
+    }
+
+    private Layout layout() {
+        ClusterSites sites = ClusterSites.of(clusterContext.cluster());
+        var layout = new Layout(sites, new HashMap<>(), new HashMap<>());
+        for (Machine machine : Nodes.all(clusterContext.cluster())) {
+            layout.machines().put(machine.name(), machine);
+            layout.add(machine.provider(), sites.network(machine).site());
+        }
+        return layout;
+    }
+
+    /// Where the cluster's machines are.
+    ///
+    /// @param places tells a machine's site and addresses
+    /// @param machines by their names
+    /// @param sitesByProvider the names of each provider's sites
+    private record Layout(
+            ClusterSites places,
+            Map<String, Machine> machines,
+            Map<String, Set<String>> sitesByProvider) {
+        String site(Machine machine) {
+            return places.network(machine).site();
+        }
+
+        void add(String provider, String site) {
+            sitesByProvider.computeIfAbsent(provider, _ -> new HashSet<>()).add(site);
+        }
+
+        Set<String> sites() {
+            return sitesByProvider.values().stream()
+                    .flatMap(Collection::stream)
+                    .collect(Collectors.toSet());
+        }
+
+        /// A provider has the same rules in all its regions: one with several sites admits its own managers too.
+        List<FirewallRule> rules(String provider, Set<String> managers) {
+            Set<String> own = sitesByProvider.getOrDefault(provider, Set.of());
+            if (own.isEmpty() || sites().size() < 2) {
+                return List.of();
+            }
+            var addresses = new TreeSet<String>();
+            machines.forEach((name, machine) -> {
+                if (managers.contains(name) && !own.equals(Set.of(site(machine)))) {
+                    places.publicAddress(machine).ifPresent(addresses::add);
+                }
+            });
+            return ClusterRules.betweenSites(addresses);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package belt.operations.machines.machine;
+
+import belt.core.BeltException;
+import belt.net.Cidr;
+import belt.operations.workspace.invocation.RequestProblem;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.util.Optional;
+
+/// Address ranges in words: `203.0.113.7/32`.
+public final class AddressRange {
+    private static final int MAX_LENGTH = 64;
+
+    /// How many bits of an IPv6 address name its network.
+    private static final int NETWORK = 64;
+
+    /// Four numbers, or something with colons: `InetAddress` takes `10.1` for an address too.
+    private static final String LITERAL = "\\d+(\\.\\d+){3}|[0-9a-fA-F.]*:[0-9a-fA-F:.]*(%.*)?";
+
+    private AddressRange() {}
+
+    /// A reported address as a range. For an IPv6 address the network: hosts change theirs daily in it, just as hosts
+    /// behind one IPv4 address share that.
+    static Optional<String> told(String text) {
+        if (text.length() > MAX_LENGTH || !text.matches(LITERAL)) {
+            return Optional.empty();
+        }
+        try {
+            byte[] address = InetAddress.ofLiteral(text.replaceAll("%.*", "")).getAddress();
+            int bits = 8 * address.length;
+            var range = new Cidr(new BigInteger(1, address), Math.min(bits, NETWORK), bits);
+            return Optional.of(range.toString());
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// What the operator wrote, `203.0.113.7` or a range.
+    ///
+    /// @throws BeltException.InvalidInput if it is neither
+    public static String written(String text) {
+        String[] two = text.split("/", 2);
+        try {
+            int bits = 8 * InetAddress.ofLiteral(two[0]).getAddress().length;
+            int length = two.length == 1 ? bits : Integer.parseInt(two[1]);
+            if (length >= 0 && length <= bits) {
+                return two[0] + "/" + length;
+            }
+        } catch (IllegalArgumentException _) {
+            // reported below
+        }
+        throw new BeltException.InvalidInput(
+                        RequestProblem.BAD_VALUE,
+                        OperatorAddress.OPTION + ": '" + text + "' is no address or range")
+                .withDetail("such as 203.0.113.7, 203.0.113.0/24 or 2001:db8::/64");
+    }
+}

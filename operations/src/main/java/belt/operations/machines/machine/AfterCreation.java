@@ -1,0 +1,167 @@
+package belt.operations.machines.machine;
+
+import belt.core.BeltException;
+import belt.core.Durations;
+import belt.core.Outcome;
+import belt.operations.Progress;
+import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.machines.creation.Creation;
+import belt.operations.machines.creation.Finish;
+import belt.operations.machines.creation.Item;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.invocation.Invocation;
+import belt.provider.Machine;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// The end of a create: finishes the machines, or removes them all again.
+///
+/// @param invocation the command
+/// @param clusterContext the cluster
+/// @param progress shows it
+public record AfterCreation(
+        Invocation invocation, ClusterContext clusterContext, Progress progress) {
+    /// What happens to machines when some of a creation failed.
+    ///
+    /// @param what happens to those that did not fail
+    /// @param keepFailed how long failed ones are kept, whatever happens to the others; null if not requested
+    public record Policy(OnFailure what, @Nullable Duration keepFailed) {
+        /// Everything stays, for `belt resume`.
+        public static final Policy KEEP = new Policy(OnFailure.KEEP, null);
+    }
+
+    /// Brings the created machines to the goal, and closes the creation if nothing is left to do.
+    ///
+    /// @param finish how
+    /// @throws BeltException if some machines were not made or did not reach the goal
+    public void go(CreationOperations.Made made, Policy policy, Finish finish)
+            throws InterruptedException {
+        var ends = new ArrayList<>(made.outcomes());
+        boolean pointless = !made.complete() && policy.what() == OnFailure.ROLLBACK;
+        if (!pointless) {
+            List<Machine> machines = OutcomeSummary.values(made.outcomes());
+            new ClusterSsh(invocation, clusterContext.cluster()).pin(machines);
+            finish(made, machines, finish)
+                    .forEach(end -> {
+                        ends.removeIf(each -> each.node().equals(end.node()));
+                        ends.add(end);
+                    });
+        }
+        if (ends.stream().anyMatch(end -> end instanceof Outcome.Failed<Machine>)) {
+            failed(made, ends, policy, finish);
+        }
+        OutcomeSummary.remember(clusterContext.cluster(), ends);
+        OutcomeSummary.require(
+                ends, pointless || finish.goal().isMade() ? "were not made" : "are not ready");
+        made.endIfAllAre(finish.goal());
+    }
+
+    private List<Outcome<Machine>> finish(
+            CreationOperations.Made made, List<Machine> machines, Finish finish)
+            throws InterruptedException {
+        var left = new ArrayList<Machine>();
+        for (Machine machine : machines) {
+            if (isAtGoal(made, machine, finish)) {
+                progress.done(machine.name(), finish.goal().isMade() ? "made" : "is ready");
+            } else {
+                left.add(machine);
+            }
+        }
+        return left.isEmpty() ? List.of() : finish.run(left, made.log());
+    }
+
+    private static boolean isAtGoal(CreationOperations.Made made, Machine machine, Finish finish) {
+        Optional<Item> item = made.creation().flatMap(each -> each.find(machine.name()));
+        return item.filter(each -> each.stage().isAtLeast(finish.goal())).isPresent();
+    }
+
+    /// Rolls back the creation if that was requested; the caller reports the failure itself.
+    private void failed(
+            CreationOperations.Made made, List<Outcome<Machine>> ends, Policy policy, Finish finish)
+            throws InterruptedException {
+        Optional<Creation> open = made.creation();
+        if (open.isEmpty()) {
+            return; // all of them existed before
+        }
+        Creation creation = open.get();
+        Set<String> kept =
+                policy.keepFailed() == null ? Set.of() : keep(creation, policy.keepFailed());
+        long good = OutcomeSummary.values(ends).size();
+        boolean undo =
+                switch (policy.what()) {
+                    case ROLLBACK -> true;
+                    case KEEP -> false;
+                    case ASK -> wantsRollback(ends.size() - good, good);
+                };
+        if (undo) {
+            new CreationOperations(clusterContext, progress).rollback(creation, kept);
+            new MachineOperations(clusterContext, progress).forgetIfEmpty();
+            invocation.out().say("the machines of this create were removed again" + but(kept));
+        } else {
+            invocation
+                    .out()
+                    .say(
+                            good
+                                    + " of "
+                                    + ends.size()
+                                    + " machines are "
+                                    + (finish.goal().isMade() ? "there" : "ready")
+                                    + ": belt resume continues with the others, belt rollback removes all,"
+                                    + " belt resume --plan "
+                                    + creation.operation()
+                                    + " says how far each is");
+        }
+    }
+
+    /// Keeps machines that exist but did not reach the goal.
+    private Set<String> keep(Creation creation, Duration time) throws InterruptedException {
+        Set<String> stuck =
+                creation.items().stream()
+                        .filter(item -> item.failure() != null && !item.id().isEmpty())
+                        .map(Item::name)
+                        .collect(Collectors.toSet());
+        if (!stuck.isEmpty()) {
+            Instant until =
+                    invocation
+                            .environment()
+                            .clock()
+                            .instant()
+                            .plus(time)
+                            .truncatedTo(ChronoUnit.SECONDS);
+            List<Machine> machines =
+                    clusterContext.cluster().inventory().machines().stream()
+                            .filter(machine -> stuck.contains(machine.name()))
+                            .toList();
+            new CreationOperations(clusterContext, progress).keep(creation, machines, until);
+            invocation
+                    .out()
+                    .say(
+                            String.join(", ", stuck.stream().sorted().toList())
+                                    + (stuck.size() == 1 ? " is" : " are")
+                                    + " kept for "
+                                    + Durations.text(time)
+                                    + ": belt ssh looks inside, belt gc offers to remove them after that");
+        }
+        return stuck;
+    }
+
+    private static String but(Set<String> kept) {
+        return kept.isEmpty()
+                ? ""
+                : ", but for " + String.join(", ", kept.stream().sorted().toList());
+    }
+
+    private boolean wantsRollback(long bad, long good) {
+        return invocation.environment().terminal().interactive()
+                && invocation
+                        .prompt()
+                        .ask(bad + " machines failed. Remove the " + good + " others again?");
+    }
+}

@@ -1,0 +1,331 @@
+package belt.operations.machines.machine;
+
+import belt.core.BeltException;
+import belt.core.Outcome;
+import belt.core.RandomId;
+import belt.core.Secret;
+import belt.operations.Progress;
+import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.machines.creation.ClusterLedger;
+import belt.operations.machines.creation.Creation;
+import belt.operations.machines.creation.CreationContext;
+import belt.operations.machines.creation.CreationRun;
+import belt.operations.machines.creation.Finish;
+import belt.operations.machines.creation.FirstBoot;
+import belt.operations.machines.creation.FreeNames;
+import belt.operations.machines.creation.HostKeyBoot;
+import belt.operations.machines.creation.Rollback;
+import belt.operations.machines.creation.Stage;
+import belt.operations.machines.creation.StageLog;
+import belt.operations.machines.firewall.KeptRules;
+import belt.operations.machines.firewall.SiteRules;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterKeys;
+import belt.operations.workspace.cluster.ClusterSites;
+import belt.operations.workspace.cluster.MachineLabels;
+import belt.operations.workspace.cluster.Nodes;
+import belt.operations.workspace.cluster.OperateProblem;
+import belt.operations.workspace.state.ClusterState;
+import belt.operations.workspace.state.Journal;
+import belt.provider.Capability;
+import belt.provider.CreatePlan;
+import belt.provider.CreateRequest;
+import belt.provider.Machine;
+import belt.provider.MachineProvider;
+import belt.provider.ProviderType;
+import belt.provider.Selection;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Makes machines through the journal, for every operation that needs some, and resumes or rolls back what was
+/// interrupted. The caller holds the cluster's lock.
+public final class CreationOperations {
+    private static final String OPTION = "option.";
+
+    /// The finish of machines that join by themselves; `belt.operations.join` knows it.
+    private static final String JOIN = "join";
+
+    /// The result of an order.
+    ///
+    /// @param creation stays open in the journal until the caller ends it; empty if all machines were there already
+    /// @param outcomes one per name, in the order's order
+    /// @param earlier open creations that had some of the names; they end when all their machines are at the goal
+    public record Made(
+            Optional<Creation> creation, List<Outcome<Machine>> outcomes, List<Creation> earlier) {
+        /// Records a machine's stages in the creation that has it.
+        public StageLog log() {
+            return StageLog.all(Stream.concat(creation.stream(), earlier.stream()).toList());
+        }
+
+        /// Whether every machine exists.
+        public boolean complete() {
+            return outcomes.stream().allMatch(outcome -> outcome instanceof Outcome.Done<Machine>);
+        }
+
+        /// Closes it if every machine is at the goal; otherwise it stays for `belt resume` and `belt rollback`.
+        public void endIfAllAre(Stage goal) {
+            Stream.concat(creation.filter(_ -> complete()).stream(), earlier.stream())
+                    .filter(each ->
+                            each.items().stream().allMatch(item -> item.stage().isAtLeast(goal)))
+                    .forEach(each -> each.end("done"));
+        }
+    }
+
+    private final ClusterContext clusterContext;
+    private final Progress progress;
+    private final Function<Creation, FirstBoot> boots;
+    private final ClusterLedger ledger;
+    private final InstantSource clock;
+
+    /// For sessions without machines that join by themselves.
+    public CreationOperations(ClusterContext clusterContext, Progress progress) {
+        this(clusterContext, progress, CreationOperations::asWritten);
+    }
+
+    /// @param boots completes the first-boot user data of a creation's machines
+    public CreationOperations(
+            ClusterContext clusterContext, Progress progress, Function<Creation, FirstBoot> boots) {
+        this.clusterContext = clusterContext;
+        this.progress = progress;
+        this.boots = boots;
+        this.clock = clusterContext.environment().clock();
+        this.ledger = ClusterLedger.of(clusterContext.cluster(), clock);
+    }
+
+    /// Creations that were begun and neither ended nor undone, the oldest first.
+    public List<Creation> open() {
+        var open = new ArrayList<Creation>();
+        ledger.journal()
+                .unfinished()
+                .forEach((operation, lines) -> {
+                    Map<String, String> first = lines.getFirst().details();
+                    boolean ours =
+                            lines.getFirst().event().equals(Journal.BEGIN)
+                                    && first.containsKey("provider")
+                                    && first.containsKey("size");
+                    if (ours) {
+                        open.add(Creation.of(operation, lines, ledger, clock));
+                    }
+                });
+        return open;
+    }
+
+    /// The plan of an order, once names of machines that were just removed are free again.
+    public CreatePlan plan(MachineOrder machineOrder, MachineProvider provider)
+            throws InterruptedException {
+        FreeNames.await(context(provider), machineOrder.request().names());
+        return provider.plan(machineOrder.request());
+    }
+
+    /// Carries out an order.
+    ///
+    /// @param plan the order's plan, not older than the lock
+    /// @param earlier what {@link #finishFor} returned
+    public Made make(
+            MachineOrder machineOrder,
+            MachineProvider provider,
+            CreatePlan plan,
+            List<Creation> earlier)
+            throws InterruptedException {
+        var known = new LinkedHashMap<String, Outcome<Machine>>();
+        if (plan.count() > 0 && plan.existing().isEmpty()) {
+            ClusterSites.begin(clusterContext.cluster());
+        }
+        if (!plan.existing().isEmpty()) {
+            takeUp(provider, plan.existing())
+                    .forEach(machine ->
+                            known.put(machine.name(), new Outcome.Done<>(machine.name(), machine)));
+        }
+        Optional<Creation> creation = Optional.empty();
+        if (plan.count() > 0) {
+            Creation begun =
+                    Creation.begin(
+                            RandomId.next().substring(0, 8),
+                            ledger,
+                            clock,
+                            machineOrder.request(),
+                            beginning(machineOrder));
+            var run = new CreationRun(context(provider), begun, firstBoot(begun, provider.type()));
+            run.plan(plan);
+            setRules(begun, provider);
+            run.run().forEach(outcome -> known.put(outcome.node(), outcome));
+            creation = Optional.of(begun);
+        }
+        return new Made(
+                creation,
+                machineOrder.request().names().stream()
+                        .flatMap(name -> Optional.ofNullable(known.get(name)).stream())
+                        .toList(),
+                earlier);
+    }
+
+    /// Resumes open creations that have some of these names, until all of their machines exist.
+    ///
+    /// @return those that stay open, since their machines may not be nodes yet
+    public List<Creation> finishFor(CreateRequest request) throws InterruptedException {
+        var resumed = new ArrayList<Creation>();
+        Set<String> names = Set.copyOf(request.names());
+        for (Creation creation : open()) {
+            boolean same = creation.request().names().stream().anyMatch(names::contains);
+            if (same && !creation.items().isEmpty() || same && !creation.planned()) {
+                progress.note("continuing the create " + creation.operation() + " first");
+                Made made = resume(creation);
+                OutcomeSummary.require(made.outcomes(), "were not made");
+                if (BareFinish.WORD.equals(creation.beginning().get(Finish.KEY))) {
+                    made.endIfAllAre(Stage.ADDRESSED);
+                } else {
+                    resumed.add(creation);
+                }
+            }
+        }
+        return resumed;
+    }
+
+    /// Lets the provider correct those machines of an order on which nothing was installed: earlier creations did not get so
+    /// far, or provisioning refused them before it issued a certificate.
+    public void amend(MachineOrder machineOrder, MachineProvider provider, List<Creation> earlier) {
+        var untouched = new HashSet<String>();
+        earlier.stream()
+                .flatMap(creation -> creation.items().stream())
+                .filter(item -> !item.stage().isAtLeast(Stage.TUNED))
+                .forEach(item -> untouched.add(item.name()));
+        ClusterState cluster = clusterContext.cluster();
+        if (!ClusterSites.of(cluster)
+                .flat()) { // the folders of older versions may lack certificates
+            Nodes.all(cluster).stream()
+                    .map(Machine::name)
+                    .filter(name -> !Files.exists(cluster.serverCertificate(name)))
+                    .forEach(untouched::add);
+        }
+        provider.amend(machineOrder.request(), untouched);
+    }
+
+    /// Resumes one.
+    public Made resume(Creation creation) throws InterruptedException {
+        try (MachineProvider provider = open(creation)) {
+            var run =
+                    new CreationRun(
+                            context(provider), creation, firstBoot(creation, provider.type()));
+            run.plan();
+            setRules(creation, provider);
+            return new Made(Optional.of(creation), run.run(), List.of());
+        }
+    }
+
+    /// Completes the firewalls between the provider's preparations and the first machine.
+    private void setRules(Creation creation, MachineProvider provider) throws InterruptedException {
+        new KeptRules(clusterContext).complete(provider);
+        if (JOIN.equals(creation.beginning().get(Finish.KEY))) {
+            new SiteRules(clusterContext).admit(provider, provider.sites(creation.request()));
+        }
+    }
+
+    /// The first-boot user data of machines; includes their SSH host key where the provider's machines take one.
+    private FirstBoot firstBoot(Creation creation, ProviderType type) {
+        FirstBoot told = boots.apply(creation);
+        if (!type.can(Capability.HOST_KEYS) || creation.hasKeylessCalls()) {
+            return told;
+        }
+        Secret secret = ClusterKeys.of(clusterContext).sshPrivateKey();
+        return new HostKeyBoot(told, secret, type.mostUserDataBytes());
+    }
+
+    /// Removes everything that a creation made.
+    public Collection<Machine> rollback(Creation creation) throws InterruptedException {
+        return rollback(creation, Set.of());
+    }
+
+    /// Removes everything that a creation made but these machines.
+    public Collection<Machine> rollback(Creation creation, Set<String> spared)
+            throws InterruptedException {
+        try (MachineProvider provider = open(creation)) {
+            Collection<Machine> gone = new Rollback(context(provider), creation, spared).run();
+            new ClusterSsh(clusterContext).forget(gone);
+            new SiteRules(clusterContext).follow();
+            return gone;
+        }
+    }
+
+    /// Keeps failed machines of a creation, and marks them at the provider where that is possible.
+    ///
+    /// @param until after that `belt gc` offers them
+    public void keep(Creation creation, List<Machine> machines, Instant until)
+            throws InterruptedException {
+        creation.keep(machines.stream().map(Machine::name).toList(), until);
+        try (MachineProvider provider = open(creation)) {
+            if (provider.type().can(Capability.RELABEL)) {
+                Map<String, String> label = Map.of(MachineLabels.EXPIRES, until.toString());
+                OutcomeSummary.values(provider.label(machines, label));
+            }
+        }
+    }
+
+    private MachineProvider open(Creation creation) {
+        var options = new LinkedHashMap<String, String>();
+        creation.beginning()
+                .forEach((key, value) -> {
+                    if (key.startsWith(OPTION)) {
+                        options.put(key.substring(OPTION.length()), value);
+                    }
+                });
+        String name =
+                creation.beginning().getOrDefault("provider", clusterContext.config().driver());
+        return clusterContext.open(name, options, progress);
+    }
+
+    /// Refuses creations whose machines join by themselves: their user data still has placeholders.
+    private static FirstBoot asWritten(Creation creation) {
+        return JOIN.equals(creation.beginning().get(Finish.KEY))
+                ? _ -> {
+                    throw new BeltException.Conflict(
+                                    OperateProblem.NOT_READY,
+                                    "the machines of create "
+                                            + creation.operation()
+                                            + " join by themselves")
+                            .withRemedy("belt resume " + creation.operation());
+                }
+                : FirstBoot.asWritten();
+    }
+
+    private static Map<String, String> beginning(MachineOrder machineOrder) {
+        var details = new LinkedHashMap<String, String>();
+        details.put("command", machineOrder.command());
+        details.put("provider", machineOrder.provider());
+        details.putAll(machineOrder.finish());
+        machineOrder.options().forEach((key, value) -> details.put(OPTION + key, value));
+        return details;
+    }
+
+    private List<Machine> takeUp(MachineProvider provider, Set<String> names)
+            throws InterruptedException {
+        List<Machine> machines =
+                provider.list(Selection.cluster()).stream()
+                        .filter(machine -> names.contains(machine.name()))
+                        .toList();
+        ledger.put(machines);
+        ledger.flush();
+        return machines;
+    }
+
+    private CreationContext context(MachineProvider provider) {
+        return new CreationContext(
+                provider,
+                ledger,
+                clusterContext.around(progress),
+                progress,
+                clusterContext.interrupts(),
+                clusterContext.limits().parallel(),
+                clusterContext.limits().timeout());
+    }
+}

@@ -1,0 +1,291 @@
+package belt.operations.machines.machine;
+
+import belt.core.AddressScope;
+import belt.core.BeltException;
+import belt.core.Fanout;
+import belt.core.Outcome;
+import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.Providers;
+import belt.operations.workspace.invocation.Risk;
+import belt.operations.workspace.state.ClusterConfig;
+import belt.operations.workspace.state.ClusterState;
+import belt.provider.Capability;
+import belt.provider.CreateRequest;
+import belt.provider.Credentials;
+import belt.provider.Machine;
+import belt.provider.ProviderContext;
+import belt.provider.ProviderOptions;
+import belt.provider.ProviderType;
+import belt.provision.ssh.RemoteCommand;
+import belt.provision.ssh.SshClient;
+import belt.provision.ssh.SshSession;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the address from which the operator reaches a provider's machines: SSH and the Docker API are open to it
+/// alone. In this order: the operator's option; the address that a machine of the cluster sees over SSH; this host's
+/// own address towards a cloud on a private network; the address that a service on the internet sees.
+public final class OperatorAddress {
+    /// The option that says it, for every provider with a firewall.
+    public static final String OPTION = "admin-cidr";
+
+    /// The variable with the service's URL; `none` disables the request.
+    private static final String SERVICE = "BELT_ADDRESS_URL";
+
+    /// Run by AWS, answers with the address and a line feed over IPv4.
+    private static final String DEFAULT_SERVICE = "https://checkip.amazonaws.com";
+
+    private static final List<String> EVERYBODY = List.of("0.0.0.0/0", "::/0");
+    private static final int ASKED = 3;
+    private static final int TIMEOUT_MS = 3_000;
+    private static final int MAX_LENGTH = 64;
+    private static final Duration SSH_TIMEOUT = Duration.ofSeconds(5);
+
+    /// The result.
+    ///
+    /// @param ranges the operator's addresses; empty if unknown
+    /// @param by the source, or why there is none
+    public record Seen(List<String> ranges, String by) {}
+
+    private final ClusterContext clusterContext;
+
+    public OperatorAddress(ClusterContext clusterContext) {
+        this.clusterContext = clusterContext;
+    }
+
+    /// An order with the addresses that may reach SSH and the API of a cluster's first machines in its options.
+    /// Unchanged if a firewall exists, or the provider has none.
+    ///
+    /// @param ask whether to ask the operator to open them to everybody if the address is unknown; a plan only says so
+    public MachineOrder guarded(ProviderType type, MachineOrder machineOrder, boolean ask)
+            throws InterruptedException {
+        return machineOrder.withOptions(
+                guarded(type, machineOrder.options(), machineOrder.request(), ask));
+    }
+
+    private Map<String, String> guarded(
+            ProviderType type, Map<String, String> options, CreateRequest request, boolean ask)
+            throws InterruptedException {
+        if (!type.can(Capability.FIREWALL) || !knowsOption(type) || isThere(type, request)) {
+            return options;
+        }
+        Seen seen = find(type, options);
+        var more = new LinkedHashMap<>(options);
+        if (!seen.ranges().isEmpty()) {
+            more.put(OPTION, String.join(",", seen.ranges()));
+            say("SSH and the Docker API will be open to " + words(seen));
+        } else if (ask) {
+            openToEverybody(seen);
+            more.put(OPTION, String.join(",", EVERYBODY));
+        } else {
+            say(
+                    "nobody could tell your address ("
+                            + seen.by()
+                            + "): give --define "
+                            + OPTION
+                            + "=YOUR-ADDRESS");
+        }
+        return more;
+    }
+
+    private void openToEverybody(Seen seen) {
+        try {
+            clusterContext
+                    .prompt()
+                    .confirm(
+                            "nobody could tell your address ("
+                                    + seen.by()
+                                    + "). Open SSH and the Docker API of all machines of "
+                                    + clusterContext.cluster().name()
+                                    + " to everybody ("
+                                    + String.join(", ", EVERYBODY)
+                                    + ")?",
+                            Risk.EXPOSE);
+        } catch (BeltException.Refused e) {
+            throw e.withRemedy("belt cluster update " + OPTION + "=YOUR-ADDRESS");
+        }
+    }
+
+    private void say(String line) {
+        clusterContext.out().say(line);
+    }
+
+    /// `192.0.2.7/32, as node1 sees you`.
+    public static String words(Seen seen) {
+        return String.join(", ", seen.ranges()) + ", " + seen.by();
+    }
+
+    private static boolean knowsOption(ProviderType type) {
+        return type.options().stream().anyMatch(option -> option.key().equals(OPTION));
+    }
+
+    /// Whether every requested region has machines on record: then the rules exist too.
+    private boolean isThere(ProviderType type, CreateRequest request) {
+        List<Machine> own = own(type);
+        Set<String> regions = new LinkedHashSet<>(request.regions());
+        regions.add(request.spec().region());
+        regions.remove("");
+        Set<String> known = new LinkedHashSet<>();
+        own.forEach(machine -> known.add(machine.region()));
+        return !own.isEmpty() && known.containsAll(regions);
+    }
+
+    private List<Machine> own(ProviderType type) {
+        return clusterContext.cluster().inventory().machines().stream()
+                .filter(machine -> machine.provider().equals(type.name()))
+                .toList();
+    }
+
+    /// Stores the operator's ranges for the rules of later machines and for later lookups. The caller holds the lock.
+    public void remember(ProviderType type, List<String> ranges) {
+        if (!knowsOption(type)) {
+            return;
+        }
+        Map<String, String> said = Map.of(OPTION, String.join(",", ranges));
+        ClusterState cluster = clusterContext.cluster();
+        ClusterConfig config = cluster.config();
+        if (Providers.recorded(config.driver()).equals(type.name())) {
+            cluster.save(config.with(config.driver(), said));
+        } else {
+            var options = new LinkedHashMap<>(cluster.optionsOf(type.name()));
+            options.putAll(said);
+            cluster.saveOptionsOf(type.name(), options);
+        }
+    }
+
+    /// Finds it out.
+    ///
+    /// @param options of the provider, as the operator wrote them
+    public Seen find(ProviderType type, Map<String, String> options) throws InterruptedException {
+        ProviderContext context = context(options);
+        List<String> given = ProviderOptions.read(type, context).words(OPTION);
+        if (!given.isEmpty()) {
+            return new Seen(
+                    given.stream().map(AddressRange::written).toList(),
+                    "as the option " + OPTION + " says");
+        }
+        Optional<Seen> seen = seenByMachine(own(type));
+        if (seen.isPresent()) {
+            return seen.get();
+        }
+        URI endpoint = type.endpoint(context);
+        if (endpoint != null && isPrivate(endpoint)) {
+            return towards(endpoint);
+        }
+        clusterContext
+                .open(type.name(), options)
+                .close(); // without credentials no third party is asked
+        return seenByService(clusterContext.environment().env().get(SERVICE));
+    }
+
+    private ProviderContext context(Map<String, String> options) {
+        var own = new LinkedHashMap<>(options);
+        own.remove(ClusterContext.ACCOUNT);
+        return ProviderContext.of(
+                        clusterContext.cluster().name(),
+                        clusterContext.cluster().folder(),
+                        clusterContext.around())
+                .withOptions(own)
+                .withCredentials(Credentials.none());
+    }
+
+    private Optional<Seen> seenByMachine(List<Machine> machines) throws InterruptedException {
+        List<Machine> asked =
+                machines.stream().filter(each -> !each.addresses().isEmpty()).limit(ASKED).toList();
+        if (asked.isEmpty()) {
+            return Optional.empty();
+        }
+        SshClient client = new ClusterSsh(clusterContext).clientForKnown(asked);
+        List<Fanout.Job<String>> jobs =
+                asked.stream()
+                        .map(each -> new Fanout.Job<>(each.name(), () -> seenBy(client, each)))
+                        .toList();
+        for (Outcome<String> outcome : new Fanout(ASKED).run(jobs)) {
+            switch (outcome) {
+                case Outcome.Done<String>(var node, var text) -> {
+                    Optional<String> range = AddressRange.told(text);
+                    if (range.isPresent()) {
+                        return Optional.of(
+                                new Seen(List.of(range.get()), "as " + node + " sees you"));
+                    }
+                }
+                case Outcome.Failed<String>(var node, var problem) ->
+                        clusterContext.out().detail(node + ": " + problem.getMessage());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String seenBy(SshClient client, Machine machine) throws InterruptedException {
+        try (SshSession session = client.connect(ClusterSsh.target(machine))) {
+            return session.require(
+                            "ask who we are",
+                            RemoteCommand.of("echo \"${SSH_CONNECTION%% *}\"").within(SSH_TIMEOUT))
+                    .stdout()
+                    .strip();
+        }
+    }
+
+    /// Clouds at an address that the internet does not route are reached directly.
+    private static boolean isPrivate(URI endpoint) {
+        try {
+            return AddressScope.of(InetAddress.getByName(endpoint.getHost()))
+                    != AddressScope.PUBLIC;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /// The address that this host would send from; nothing is sent.
+    private static Seen towards(URI endpoint) {
+        try (var socket = new DatagramSocket()) {
+            socket.connect(new InetSocketAddress(InetAddress.getByName(endpoint.getHost()), 9));
+            String address = socket.getLocalAddress().getHostAddress();
+            return AddressRange.told(address)
+                    .map(range ->
+                            new Seen(
+                                    List.of(range),
+                                    "this host's address towards " + endpoint.getHost()))
+                    .orElseGet(() -> new Seen(List.of(), "no way to " + endpoint.getHost()));
+        } catch (IOException e) {
+            return new Seen(List.of(), "no way to " + endpoint.getHost() + ": " + e.getMessage());
+        }
+    }
+
+    /// Never through a proxy: its address would be the answer, and SSH does not go through it.
+    private Seen seenByService(@Nullable String chosen) {
+        String service = chosen == null ? DEFAULT_SERVICE : chosen;
+        if (service.isEmpty() || service.equals("none")) {
+            return new Seen(List.of(), SERVICE + " says to ask nobody");
+        }
+        try {
+            var connection =
+                    (HttpURLConnection) URI.create(service).toURL().openConnection(Proxy.NO_PROXY);
+            connection.setConnectTimeout(TIMEOUT_MS);
+            connection.setReadTimeout(TIMEOUT_MS);
+            try (var in = connection.getInputStream()) {
+                String text = new String(in.readNBytes(MAX_LENGTH), StandardCharsets.UTF_8).strip();
+                return AddressRange.told(text)
+                        .map(range -> new Seen(List.of(range), "as " + service + " sees you"))
+                        .orElseGet(() -> new Seen(List.of(), service + " answered no address"));
+            }
+        } catch (IOException | IllegalArgumentException | ClassCastException e) {
+            return new Seen(List.of(), service + ": " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package belt.operations.machines.node;
+
+import belt.core.BeltException;
+import belt.core.Fanout;
+import belt.core.Outcome;
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.ManagerPlace;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterSites;
+import belt.operations.workspace.cluster.Nodes;
+import belt.provider.Machine;
+import belt.provider.MachineState;
+import belt.provision.NodeAddresses;
+import belt.provision.NodeProvisioner.Provisioned;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Tells nodes where the managers of other sites are. A cloud gives a machine another public address with each start; a node
+/// that knows only former ones, or was off meanwhile, cannot learn the new ones from the cluster.
+///
+/// @param clusterContext the cluster
+record ManagerNews(ClusterContext clusterContext) {
+    /// Tells the members that were just provisioned, and all nodes if one of those is a manager with a new public address. A
+    /// node that cannot be told is reported.
+    void after(List<Outcome<Provisioned>> outcomes) throws InterruptedException {
+        Map<String, NodeAddresses> members = new HashMap<>();
+        for (Outcome<Provisioned> outcome : outcomes) {
+            if (outcome instanceof Outcome.Done<Provisioned>(var name, var done)
+                    && done.addresses().member()) {
+                members.put(name, done.addresses());
+            }
+        }
+        ClusterSites sites = ClusterSites.of(clusterContext.cluster());
+        if (members.isEmpty() || !sites.several()) {
+            return;
+        }
+        List<Machine> running =
+                Nodes.all(clusterContext.cluster()).stream()
+                        .filter(each -> each.state() == MachineState.ACTIVE)
+                        .toList();
+        Apis apis = Apis.of(clusterContext);
+        List<ManagerPlace> managers = managers(apis, sites, running);
+        List<String> moved =
+                managers.stream()
+                        .map(ManagerPlace::name)
+                        .filter(name -> members.containsKey(name) && members.get(name).moved())
+                        .toList();
+        List<Machine> told =
+                running.stream()
+                        .filter(each -> !moved.isEmpty() || members.containsKey(each.name()))
+                        .filter(each ->
+                                managers.stream()
+                                        .anyMatch(manager ->
+                                                !manager.site().equals(sites.network(each).site())))
+                        .toList();
+        boolean allMoved = !moved.isEmpty() && moved.size() == managers.size();
+        List<Machine> silent = tell(apis, sites, managers, told, false);
+        List<Machine> withoutApi =
+                silent.stream().filter(each -> !members.containsKey(each.name())).toList();
+        if (allMoved && !withoutApi.isEmpty()) {
+            // provisioning brings back an API that is silent, and ends here again
+            new NodeProvisioning(clusterContext, Progress.NONE)
+                    .keepingVersions(true)
+                    .provision(withoutApi);
+            tell(apis, sites, managers, withoutApi, true);
+        }
+    }
+
+    /// Without a leader the machines are asked one by one what they are.
+    private List<ManagerPlace> managers(Apis apis, ClusterSites sites, List<Machine> running)
+            throws InterruptedException {
+        try {
+            Apis.Reached manager = apis.manager();
+            if (!manager.standing().leaderless()) {
+                return ManagerPlace.of(clusterContext.cluster(), manager.client().nodes());
+            }
+        } catch (BeltException e) {
+            clusterContext.out().detail("the cluster does not answer: " + e.getMessage());
+        }
+        return apis.answering(running).stream()
+                .filter(Apis.Reached::manager)
+                .map(Apis.Reached::machine)
+                .flatMap(each -> place(sites, each))
+                .toList();
+    }
+
+    private static Stream<ManagerPlace> place(ClusterSites sites, Machine manager) {
+        return sites
+                .clusterAddress(manager)
+                .or(() -> sites.publicAddress(manager))
+                .map(address ->
+                        new ManagerPlace(
+                                manager.name(),
+                                sites.network(manager).site(),
+                                address,
+                                sites.publicAddress(manager)))
+                .stream();
+    }
+
+    /// @param last whether nothing else will be tried
+    /// @return those that were not told
+    private List<Machine> tell(
+            Apis apis,
+            ClusterSites sites,
+            List<ManagerPlace> managers,
+            List<Machine> machines,
+            boolean last)
+            throws InterruptedException {
+        List<Fanout.Job<Machine>> jobs =
+                machines.stream()
+                        .map(machine ->
+                                new Fanout.Job<>(
+                                        machine.name(),
+                                        () -> {
+                                            try (var client = apis.of(machine)) {
+                                                apis.changes(client)
+                                                        .suggestManagers(
+                                                                ManagerPlace.addressesFrom(
+                                                                        sites.network(machine)
+                                                                                .site(),
+                                                                        managers));
+                                                return machine;
+                                            }
+                                        }))
+                        .toList();
+        var failed = new HashMap<String, String>();
+        for (Outcome<Machine> outcome : new Fanout(clusterContext.limits().parallel()).run(jobs)) {
+            if (outcome instanceof Outcome.Failed<Machine>(var name, var problem)) {
+                failed.put(
+                        name,
+                        name + " was not told the managers' addresses: " + problem.getMessage());
+            }
+        }
+        failed.forEach((name, line) -> {
+            if (last) {
+                clusterContext.out().warn(line + "; belt repair " + name + " does that");
+            } else {
+                clusterContext.out().detail(line);
+            }
+        });
+        return machines.stream().filter(each -> failed.containsKey(each.name())).toList();
+    }
+}

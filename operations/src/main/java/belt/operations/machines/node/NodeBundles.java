@@ -1,0 +1,177 @@
+package belt.operations.machines.node;
+
+import belt.core.BeltException;
+import belt.core.NaturalOrder;
+import belt.operations.workspace.cluster.MachineLabels;
+import belt.operations.workspace.cluster.OperateProblem;
+import belt.operations.workspace.invocation.Environment;
+import belt.operations.workspace.invocation.Invocation;
+import belt.provider.CreatePlan;
+import belt.provision.NodeSpec;
+import belt.provision.problem.ProvisionProblem;
+import belt.provision.step.NodeBundle;
+import belt.provision.system.Glibc;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Finds the node bundles: in a clone where the build puts them, in a distribution beside the launcher, and in the
+/// operator's own folder for other versions. Their names say what they are: `beltd-<version>-linux-<arch>.tar.gz`.
+public final class NodeBundles implements NodeSpec.BundleSource {
+    private static final Pattern NAME = Pattern.compile("beltd-(.+)-linux-(.+)\\.tar\\.gz");
+    private static final Map<String, String> ARCHITECTURES =
+            Map.of("amd64", "x86_64", "arm64", "aarch64");
+
+    /// The variable with the version of beltd that nodes get; belt's own if it is not set.
+    private static final String VERSION = "BELT_NODE_VERSION";
+
+    private final List<Path> folders;
+    private final Optional<String> version;
+    private final Map<String, Optional<NodeBundle>> known = new HashMap<>();
+
+    private NodeBundles(List<Path> folders, Optional<String> version) {
+        this.folders = folders;
+        this.version = version;
+    }
+
+    public static NodeBundles of(Environment environment) {
+        return new NodeBundles(
+                List.of(
+                        environment.home().resolve("cluster-runtime/daemon/target/bundle"),
+                        environment.home().resolve("bundle"),
+                        environment.xdg("XDG_DATA_HOME", ".local/share").resolve("bundle")),
+                environment.variable(VERSION));
+    }
+
+    /// An invocation whose nodes get this version of beltd.
+    ///
+    /// @throws BeltException.NotFound if there is no bundle of it
+    public static Invocation withVersion(Invocation invocation, String version) {
+        Invocation changed = invocation.with(invocation.environment().with(VERSION, version));
+        requireAny(changed.environment());
+        return changed;
+    }
+
+    /// Refuses to make machines that could not become nodes. See also {@link #requireFit}.
+    ///
+    /// @throws BeltException.NotFound if there is no bundle at all
+    public static void requireAny(Environment environment) {
+        NodeBundles bundles = of(environment);
+        List<Archive> all =
+                bundles.folders.stream().flatMap(each -> archives(each).stream()).toList();
+        if (all.isEmpty()) {
+            throw new BeltException.NotFound(
+                    OperateProblem.NO_BUNDLE,
+                    "there is no node bundle in " + bundles.folders.getFirst());
+        }
+        if (all.stream().noneMatch(bundles::isWanted)) {
+            throw new BeltException.NotFound(
+                            OperateProblem.NO_SUCH_VERSION,
+                            "there is no node bundle of beltd " + bundles.version.orElse(""))
+                    .withDetail(
+                            "there are "
+                                    + all.stream()
+                                            .map(Archive::version)
+                                            .distinct()
+                                            .sorted(NaturalOrder.INSTANCE)
+                                            .collect(Collectors.joining(", "))
+                                    + "; others are searched for in "
+                                    + bundles.folders.getLast());
+        }
+    }
+
+    /// Refuses a plan whose machines could run none of the bundles that there are, as far as their provider tells.
+    public void requireFit(CreatePlan plan) {
+        boolean nodes =
+                plan.batches().stream()
+                        .anyMatch(batch -> !batch.spec().labels().containsKey(MachineLabels.BARE));
+        List<String> there =
+                folders.stream()
+                        .flatMap(folder -> archives(folder).stream())
+                        .filter(this::isWanted)
+                        .map(Archive::arch)
+                        .distinct()
+                        .toList();
+        if (!nodes || there.isEmpty() || plan.platform().isEmpty()) {
+            return;
+        }
+        CreatePlan.Platform platform = plan.platform().get();
+        String arch = ARCHITECTURES.getOrDefault(platform.architecture(), platform.architecture());
+        Optional<Archive> archive = newest(arch);
+        if (archive.isEmpty()) {
+            String size = plan.batches().getFirst().spec().size();
+            throw new BeltException.NotFound(
+                            ProvisionProblem.NO_BUNDLE,
+                            "size %s is %s, and there is a node bundle for %s only"
+                                    .formatted(size, arch, String.join(", ", there)))
+                    .withDetail(
+                            "no machine was made; choose another size, or put such a bundle into "
+                                    + folders.getLast());
+        }
+        Glibc.require(
+                "image " + platform.image(),
+                Glibc.ofImage(platform.image()),
+                Glibc.neededBy(archive.get().file()));
+    }
+
+    private boolean isWanted(Archive archive) {
+        return version.isEmpty() || archive.version().equals(version.get());
+    }
+
+    /// @param arch as `uname -m` reports it
+    private record Archive(Path file, String version, String arch) {}
+
+    private static List<Archive> archives(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (var files = Files.list(folder)) {
+            return files.map(NodeBundles::archive).flatMap(Optional::stream).toList();
+        } catch (IOException e) {
+            throw new BeltException.NotFound(
+                    OperateProblem.NO_BUNDLE,
+                    "bundles in " + folder + " cannot be listed: " + e.getMessage(),
+                    e);
+        }
+    }
+
+    private static Optional<Archive> archive(Path file) {
+        Matcher name = NAME.matcher(file.getFileName().toString());
+        return name.matches()
+                ? Optional.of(
+                        new Archive(
+                                file,
+                                name.group(1),
+                                ARCHITECTURES.getOrDefault(name.group(2), name.group(2))))
+                : Optional.empty();
+    }
+
+    @Override
+    public synchronized Optional<NodeBundle> find(String arch) {
+        return known.computeIfAbsent(
+                arch,
+                _ -> newest(arch).map(each -> NodeBundle.open(each.file(), each.version(), arch)));
+    }
+
+    /// The newest in the first folder that has any.
+    private Optional<Archive> newest(String arch) {
+        for (Path folder : folders) {
+            Optional<Archive> newest =
+                    archives(folder).stream()
+                            .filter(archive -> archive.arch().equals(arch) && isWanted(archive))
+                            .max(Comparator.comparing(Archive::version, NaturalOrder.INSTANCE));
+            if (newest.isPresent()) {
+                return newest;
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,77 @@
+package belt.operations.machines.node;
+
+import belt.core.BeltException;
+import belt.core.Fanout;
+import belt.core.Outcome;
+import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.Nodes;
+import belt.provider.Machine;
+import belt.provider.MachineState;
+import belt.provision.WireGuardPackages;
+import belt.provision.facts.FactsReader;
+import belt.provision.facts.HostFacts;
+import belt.provision.ssh.SshClient;
+import belt.provision.ssh.SshSession;
+import belt.provision.step.BundleCarrier;
+import belt.provision.step.Plan;
+import belt.provision.step.StepRunner;
+import java.util.List;
+
+/// Installs WireGuard on nodes that were provisioned while their cluster had one site. Nothing else on them is changed.
+///
+/// @param clusterContext the cluster
+public record WireGuardSetup(ClusterContext clusterContext) {
+    /// On every node that runs; a stopped one gets it with its start. A node that fails is reported: it continues working
+    /// within its site.
+    public void run() throws InterruptedException {
+        List<Machine> nodes =
+                Nodes.all(clusterContext.cluster()).stream()
+                        .filter(each ->
+                                each.state() == MachineState.ACTIVE && !each.addresses().isEmpty())
+                        .toList();
+        SshClient ssh = new ClusterSsh(clusterContext).client(nodes);
+        List<Fanout.Job<List<String>>> jobs =
+                nodes.stream()
+                        .map(each -> new Fanout.Job<>(each.name(), () -> install(ssh, each)))
+                        .toList();
+        for (Outcome<List<String>> outcome :
+                new Fanout(clusterContext.limits().parallel()).run(jobs)) {
+            switch (outcome) {
+                case Outcome.Done<List<String>>(_, var notes) ->
+                        notes.forEach(clusterContext.out()::warn);
+                case Outcome.Failed<List<String>>(var name, var problem) -> warn(name, problem);
+            }
+        }
+    }
+
+    private void warn(String name, BeltException problem) {
+        clusterContext
+                .out()
+                .warn(
+                        name
+                                + " may lack WireGuard, which it needs for other sites: "
+                                + problem.getMessage()
+                                + "; belt repair "
+                                + name
+                                + " installs it");
+    }
+
+    private List<String> install(SshClient ssh, Machine machine) throws InterruptedException {
+        try (SshSession session = ssh.connect(ClusterSsh.target(machine))) {
+            HostFacts facts =
+                    new FactsReader(clusterContext.environment().clock())
+                            .read(
+                                    session,
+                                    new FactsReader.Request(
+                                            List.of(), List.of(), List.of(), List.of()));
+            var plan =
+                    new Plan(
+                            machine.name(),
+                            WireGuardPackages.step(facts).stream().toList(),
+                            List.of());
+            return new StepRunner(BundleCarrier.upload())
+                    .run(session, plan, _ -> {}, clusterContext.interrupts());
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package belt.operations.membership.join;
+
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.client.WaitingNode;
+import belt.core.BeltException;
+import belt.core.Outcome;
+import belt.core.StopRequest;
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.ManagerPlace;
+import belt.operations.machines.creation.Finish;
+import belt.operations.machines.creation.FirstBoot;
+import belt.operations.machines.creation.Stage;
+import belt.operations.machines.creation.StageLog;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.ClusterKeys;
+import belt.operations.workspace.cluster.ClusterSites;
+import belt.provider.Machine;
+import belt.provider.Site;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Machines join by themselves at their first boot; this finish only gives their calls tickets, and waits until they
+/// have joined. Nothing logs in to them.
+public final class JoinFinish implements Finish {
+    /// Its word in the journal.
+    public static final String WORD = "join";
+
+    private static final String ROLE = "join.role";
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+    private final ClusterContext clusterContext;
+    private final Progress progress;
+    private final JoinRole role;
+    private final Apis apis;
+    private @Nullable TicketBook tickets;
+    private List<NodeSummary> lastSeen = List.of();
+
+    public JoinFinish(ClusterContext clusterContext, Progress progress, JoinRole role) {
+        this.clusterContext = clusterContext;
+        this.progress = progress;
+        this.role = role;
+        this.apis = Apis.of(clusterContext);
+    }
+
+    /// The one that a creation's first line names.
+    public static Optional<JoinFinish> of(
+            Map<String, String> beginning, ClusterContext clusterContext, Progress progress) {
+        return WORD.equals(beginning.get(KEY))
+                ? Optional.of(
+                        new JoinFinish(
+                                clusterContext,
+                                progress,
+                                JoinRole.MANAGER.word().equals(beginning.get(ROLE))
+                                        ? JoinRole.MANAGER
+                                        : JoinRole.WORKER))
+                : Optional.empty();
+    }
+
+    @Override
+    public Map<String, String> details() {
+        return Map.of(KEY, WORD, ROLE, role.word());
+    }
+
+    @Override
+    public Stage goal() {
+        return role == JoinRole.MANAGER ? Stage.JOINED : Stage.READY;
+    }
+
+    /// Revokes the tickets of machines that are no longer wanted. An unreachable manager is no obstacle: tickets
+    /// expire.
+    public void revoke(Collection<String> tokens) {
+        try {
+            tickets().revoke(tokens);
+        } catch (BeltException e) {
+            progress.note("the join tickets stay valid until they expire: " + e.getMessage());
+        }
+    }
+
+    /// Tickets for the creation's calls.
+    public FirstBoot firstBoot() {
+        return tickets();
+    }
+
+    private synchronized TicketBook tickets() {
+        if (tickets == null) {
+            tickets =
+                    TicketBook.of(
+                            ClusterKeys.of(clusterContext), () -> apis.changes(manager()), role);
+        }
+        return tickets;
+    }
+
+    private ClusterClient manager() {
+        try {
+            return apis.manager().client();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new BeltException.Unreachable(
+                    belt.core.CoreProblem.INTERRUPTED,
+                    "interrupted while a manager was looked for");
+        }
+    }
+
+    @Override
+    public List<Outcome<Machine>> run(Collection<Machine> machines, StageLog log)
+            throws InterruptedException {
+        var left = new LinkedHashMap<String, Machine>();
+        machines.forEach(machine -> left.put(machine.name(), machine));
+        left.keySet().forEach(name -> progress.state(name, "boots and joins"));
+        var outcomes = new ArrayList<Outcome<Machine>>();
+        StopRequest stop = clusterContext.interrupts();
+        Instant deadline =
+                clusterContext
+                        .environment()
+                        .clock()
+                        .instant()
+                        .plus(clusterContext.limits().timeout());
+        while (true) {
+            stop.check();
+            look(left, log, outcomes);
+            if (left.isEmpty()) {
+                break;
+            }
+            if (!clusterContext.environment().clock().instant().isBefore(deadline)) {
+                ClusterSites sites = ClusterSites.of(clusterContext.cluster());
+                List<ManagerPlace> managers = ManagerPlace.of(clusterContext.cluster(), lastSeen);
+                left.values()
+                        .forEach(machine ->
+                                outcomes.add(
+                                        late(
+                                                machine,
+                                                new SilentManagers(
+                                                        sites.network(machine).site(), managers),
+                                                log)));
+                return outcomes;
+            }
+            clusterContext
+                    .around(progress)
+                    .waiting()
+                    .pause(POLL_INTERVAL, left.size() + " machines to join");
+        }
+        return outcomes;
+    }
+
+    /// One poll of the cluster serves all machines. A manager that does not answer now may answer the next one.
+    private void look(Map<String, Machine> left, StageLog log, List<Outcome<Machine>> outcomes)
+            throws InterruptedException {
+        Map<String, NodeSummary> nodes;
+        Map<String, WaitingNode> waiting;
+        try {
+            ClusterClient client = manager();
+            lastSeen = client.nodes();
+            nodes =
+                    lastSeen.stream()
+                            .collect(
+                                    Collectors.toMap(
+                                            NodeSummary::hostname, each -> each, (a, _) -> a));
+            waiting =
+                    role == JoinRole.WORKER
+                            ? Map.of()
+                            : client.waiting().stream()
+                                    .collect(
+                                            Collectors.toMap(
+                                                    WaitingNode::name, each -> each, (a, _) -> a));
+        } catch (BeltException.Unreachable e) {
+            progress.note(String.valueOf(e.getMessage()));
+            return;
+        }
+        Predicate<String> isIn =
+                name -> {
+                    NodeSummary node = nodes.get(name);
+                    return node != null
+                            && node.ready()
+                            && (role == JoinRole.WORKER || node.manager());
+                };
+        List<Machine> joined =
+                left.values().stream()
+                        .filter(machine ->
+                                isIn.test(machine.name()) || waiting.containsKey(machine.name()))
+                        .toList();
+        log.reached(joined.stream().map(Machine::name).toList(), Stage.JOINED);
+        log.reached(joined.stream().map(Machine::name).filter(isIn).toList(), Stage.READY);
+        for (Machine machine : joined) {
+            String name = machine.name();
+            boolean in = isIn.test(name);
+            progress.done(name, in ? "joined as a " + role.word() : "waits for approval");
+            outcomes.add(new Outcome.Done<>(name, machine));
+            left.remove(name);
+        }
+    }
+
+    private Outcome<Machine> late(Machine machine, SilentManagers managers, StageLog log) {
+        var problem =
+                new BeltException.StillRunning(
+                                JoinProblem.NOT_JOINED,
+                                machine.name()
+                                        + " has not joined within "
+                                        + clusterContext.limits().timeout().toSeconds()
+                                        + " s")
+                        .withRemedy(
+                                "belt ssh " + machine.name() + " -- cat /var/log/belt/join.log");
+        if (!managers.words().isEmpty()) {
+            problem.withDetail(
+                    "from site "
+                            + Site.shown(managers.site())
+                            + " it has to reach "
+                            + managers.words());
+        }
+        log.failed(machine.name(), problem);
+        progress.failed(machine.name(), String.valueOf(problem.getMessage()));
+        return new Outcome.Failed<>(machine.name(), problem);
+    }
+}

@@ -1,0 +1,188 @@
+package belt.operations.membership.join;
+
+import belt.client.ClusterClient;
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.core.Fanout;
+import belt.core.Outcome;
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.ManagerPlace;
+import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.machines.creation.UserDataParts;
+import belt.operations.machines.node.NodeBundles;
+import belt.operations.machines.node.NodeProvisioning;
+import belt.operations.machines.node.WireGuardSetup;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.MachineLabels;
+import belt.provider.Capability;
+import belt.provider.CreateRequest;
+import belt.provider.Machine;
+import belt.provider.MachineProvider;
+import belt.provider.MachineSpec;
+import belt.provider.ProviderType;
+import belt.provider.Site;
+import belt.provision.BundleCache;
+import belt.provision.JoinScript;
+import belt.provision.SysctlProfile;
+import belt.provision.ssh.SshClient;
+import belt.provision.step.NodeBundle;
+import belt.templates.NodeFileRenderer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Prepares machines that join by themselves, before they are requested: managers that serve the node bundles, and the
+/// script for the machines' first boot.
+///
+/// @param clusterContext the cluster
+/// @param progress shows what takes time
+public record JoinUserData(ClusterContext clusterContext, Progress progress) {
+    private static final List<String> ARCHITECTURES = List.of("x86_64", "aarch64");
+
+    /// The operator's spec with the user data that makes machines join; it holds placeholders and no secret.
+    ///
+    /// @param options of the provider
+    /// @throws BeltException if the provider has no user data, no manager answers, or none can receive the bundles
+    /// @throws BeltException.InvalidInput if their sites cannot join this cluster
+    public MachineSpec of(
+            CreateRequest request, ProviderType type, Map<String, String> options, JoinRole role)
+            throws InterruptedException {
+        MachineSpec spec = request.spec();
+        if (!type.can(Capability.USER_DATA)) {
+            throw Capability.USER_DATA
+                    .missing(type)
+                    .withRemedy("make the machines without --join, then belt join");
+        }
+        ClusterClient manager = Apis.of(clusterContext).manager().client();
+        List<NodeBundle> bundles = bundles();
+        List<NodeSummary> nodes = manager.nodes();
+        SiteSurvey survey = new SiteSurvey(clusterContext).withMembers(nodes);
+        var labels = new ArrayList<>(NodeProvisioning.nodeLabels(spec.labels()));
+        List<Site> sites;
+        try (MachineProvider provider = clusterContext.open(type.name(), options, progress)) {
+            sites = survey.addPlanned(provider, request, role == JoinRole.MANAGER);
+            provider.nodeLabels().forEach((key, value) -> labels.add(key + "=" + value));
+        }
+        survey.require();
+        if (survey.becomesSeveral()) {
+            progress.note("installing WireGuard on the cluster's nodes");
+            new WireGuardSetup(clusterContext).run();
+        }
+        List<ManagerPlace> managers = ManagerPlace.of(clusterContext.cluster(), nodes);
+        List<JoinScript.Manager> inOneSite =
+                manager.node().managers().stream().map(JoinScript.Manager::near).toList();
+        if (Apis.of(clusterContext).findOwnNode().isEmpty()) { // else belt up has done it
+            shelve(nodes, bundles);
+        }
+        boolean engine = !MachineLabels.NO_ENGINE.equals(spec.labels().get(MachineLabels.ENGINE));
+        var script =
+                new JoinScript(
+                        clusterContext.cluster().name(),
+                        places(
+                                request,
+                                sites,
+                                site -> survey.several() ? from(site, managers) : inOneSite),
+                        survey.several(),
+                        manager.rootPem(),
+                        bundles,
+                        engine,
+                        labels,
+                        SysctlProfile.ofCluster(nodes.size() + request.names().size()),
+                        operatorScript(spec));
+        String ours = script.text(new NodeFileRenderer());
+        return spec.withUserData(together(ours, spec.userData()));
+    }
+
+    private static List<JoinScript.Manager> from(String site, List<ManagerPlace> managers) {
+        return ManagerPlace.reachedFrom(site, managers).stream()
+                .map(each ->
+                        new JoinScript.Manager(each.socketFrom(site), each.socketFrom(each.site())))
+                .toList();
+    }
+
+    /// @param sites one for each region of the request; none for the default site
+    /// @param managers their addresses for a site
+    static List<JoinScript.Place> places(
+            CreateRequest request,
+            List<Site> sites,
+            Function<String, List<JoinScript.Manager>> managers) {
+        if (sites.isEmpty()) {
+            return List.of(
+                    new JoinScript.Place("", new Site("", List.of(), true), managers.apply("")));
+        }
+        List<String> regions = request.regions().stream().distinct().toList();
+        var places = new ArrayList<JoinScript.Place>();
+        for (Site site : sites) {
+            String region = places.size() < regions.size() ? regions.get(places.size()) : "";
+            places.add(new JoinScript.Place(region, site, managers.apply(site.name())));
+        }
+        return places;
+    }
+
+    /// The operator's script is embedded in belt's; anything else, such as `#cloud-config`, is a part of its own.
+    static String together(String ours, String operators) {
+        return operators.isEmpty() || operators.startsWith("#!")
+                ? ours
+                : UserDataParts.of(operators, ours);
+    }
+
+    private static String operatorScript(MachineSpec spec) {
+        return spec.userData().startsWith("#!") ? spec.userData() : "";
+    }
+
+    /// Gives the managers the bundles now, so that later machines need not wait for that.
+    public void prepare() throws InterruptedException {
+        shelve(Apis.of(clusterContext).manager().client().nodes(), bundles());
+    }
+
+    /// Those that joining machines may get.
+    public List<NodeBundle> bundles() {
+        NodeBundles known = NodeBundles.of(clusterContext.environment());
+        return ARCHITECTURES.stream().flatMap(arch -> known.find(arch).stream()).toList();
+    }
+
+    /// Copies the bundles to every manager that is a machine on record, so that any of them can serve them.
+    private void shelve(List<NodeSummary> nodes, List<NodeBundle> bundles)
+            throws InterruptedException {
+        Map<String, Machine> byName =
+                clusterContext.cluster().inventory().machines().stream()
+                        .collect(Collectors.toMap(Machine::name, Function.identity()));
+        List<Machine> managers =
+                nodes.stream()
+                        .filter(NodeSummary::manager)
+                        .flatMap(node -> Optional.ofNullable(byName.get(node.hostname())).stream())
+                        .toList();
+        SshClient ssh = new ClusterSsh(clusterContext).client(managers);
+        Stream<Fanout.Job<Boolean>> jobs =
+                managers.stream()
+                        .map(machine ->
+                                new Fanout.Job<>(machine.name(), () -> put(ssh, machine, bundles)));
+        List<Outcome<Boolean>> outcomes = new Fanout(4).run(jobs.toList());
+        boolean any = outcomes.stream().anyMatch(each -> each instanceof Outcome.Done<Boolean>);
+        for (Outcome<Boolean> outcome : outcomes) {
+            if (outcome instanceof Outcome.Failed<Boolean>(var name, var problem)) {
+                if (!any) {
+                    throw problem;
+                }
+                progress.note(name + " hands out no node bundles: " + problem.getMessage());
+            }
+        }
+    }
+
+    private boolean put(SshClient ssh, Machine machine, List<NodeBundle> bundles)
+            throws InterruptedException {
+        progress.note("laying the node bundle ready on " + machine.name());
+        try (var invocation = ssh.connect(ClusterSsh.target(machine))) {
+            invocation.requireRoot();
+            for (NodeBundle bundle : bundles) {
+                BundleCache.put(invocation, bundle);
+            }
+            return true;
+        }
+    }
+}

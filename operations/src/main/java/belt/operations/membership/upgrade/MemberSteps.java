@@ -1,0 +1,190 @@
+package belt.operations.membership.upgrade;
+
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.core.Deadline;
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.Managers;
+import belt.operations.applications.relocation.Relocation;
+import belt.operations.membership.join.NodeChanges;
+import belt.operations.membership.power.Batch;
+import belt.operations.membership.power.Evacuation;
+import belt.operations.membership.power.RollingOperation.Step;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.NodeLabels;
+import belt.operations.workspace.cluster.OperateProblem;
+import belt.provider.Machine;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/// The steps of rolling operations that take nodes out of the cluster's work, and put them back. Each leaves a label on the
+/// node, so that any operator can finish what was interrupted.
+///
+/// @param clusterContext the cluster
+/// @param progress shows how far each node is
+record MemberSteps(ClusterContext clusterContext, Progress progress) {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    private NodeChanges nodes() {
+        return new NodeChanges(clusterContext, Apis.of(clusterContext));
+    }
+
+    private NodeSummary current(NodeSummary node) throws InterruptedException {
+        return Apis.of(clusterContext).manager().client().requireNode(node.id());
+    }
+
+    /// The state of the managers may have changed since the plan was made.
+    Step requireQuorumWithout(NodeSummary manager) {
+        return _ -> {
+            var loss = Managers.of(nodes().list()).lossAfter(Set.of(manager.hostname()));
+            if (loss.isPresent()) {
+                throw new BeltException.Refused(
+                                UpgradeProblem.QUORUM,
+                                "manager "
+                                        + manager.hostname()
+                                        + " was not upgraded: "
+                                        + loss.get())
+                        .withRemedy("belt node ls");
+            }
+        };
+    }
+
+    /// Abandons the batch if the tasks cannot move.
+    ///
+    /// @param agreed what the operator was told of tasks and their data
+    Step drain(List<NodeSummary> moving, Relocation agreed) {
+        return batch -> {
+            moving.forEach(node -> progress.state(node.hostname(), "moving its tasks"));
+            try {
+                var evacuation = new Evacuation(clusterContext, Apis.of(clusterContext));
+                evacuation.requireAsPlanned(moving, agreed);
+                evacuation.begin(moving);
+                batch.onAbort(_ -> sayDrained(moving));
+            } catch (BeltException e) {
+                batch.machines(_ -> true)
+                        .forEach(each ->
+                                progress.failed(each.name(), String.valueOf(e.getMessage())));
+                batch.abandon(e);
+            }
+        };
+    }
+
+    /// Nodes that did not come back keep their label: running the command again continues them.
+    Step undrain(List<NodeSummary> moved) {
+        return batch -> {
+            var ready = new ArrayList<NodeSummary>();
+            for (NodeSummary node : moved) {
+                if (isUsable(batch, node)) {
+                    ready.add(node);
+                }
+            }
+            Evacuation.end(Apis.of(clusterContext), ready);
+            sayDrained(moved.stream().filter(node -> !ready.contains(node)).toList());
+        };
+    }
+
+    /// The leader calls a restarting node ready for two minutes, so the API of one that has failed is asked too.
+    private boolean isUsable(Batch batch, NodeSummary node) throws InterruptedException {
+        List<Machine> machine =
+                batch.machines(each -> each.name().equals(node.hostname())).stream()
+                        .map(clusterContext.cluster().inventory()::latest)
+                        .toList();
+        return batch.findProblem(node.hostname()).isEmpty()
+                || (current(node).ready() && !Apis.of(clusterContext).answering(machine).isEmpty());
+    }
+
+    private void sayDrained(List<NodeSummary> nodes) {
+        List<String> names = nodes.stream().map(NodeSummary::hostname).toList();
+        if (!names.isEmpty()) {
+            clusterContext
+                    .out()
+                    .warn(
+                            String.join(", ", names)
+                                    + (names.size() == 1 ? " is" : " are")
+                                    + " drained for now: the same command continues; belt node upgrade "
+                                    + String.join(" ", names)
+                                    + " alone lets tasks come back");
+        }
+    }
+
+    /// Demotes a manager, unless an interrupted run has done so.
+    ///
+    /// @param command continues the operation; the label's value
+    Step demote(NodeSummary node, String command) {
+        return batch -> {
+            batch.onAbort(_ -> {
+                if (mayBeWorker(node)) {
+                    clusterContext
+                            .out()
+                            .warn(
+                                    node.hostname()
+                                            + " is a worker for now: "
+                                            + command
+                                            + " makes it a manager again");
+                }
+            });
+            if (node.manager()) {
+                progress.state(node.hostname(), "demoting");
+                nodes().changeLabels(
+                                node.hostname(),
+                                labels -> NodeLabels.with(labels, NodeLabels.UPGRADING, command));
+                nodes().setRole(node.id(), false);
+            }
+        };
+    }
+
+    private boolean mayBeWorker(NodeSummary node) throws InterruptedException {
+        try {
+            return current(node).role().equals("worker");
+        } catch (BeltException _) {
+            return true;
+        }
+    }
+
+    /// Makes a node a manager again, and waits until it has the log and answers the others. One that has failed and does not
+    /// answer stays a worker, and ends the operation.
+    Step promote(NodeSummary node) {
+        return batch -> {
+            if (!isUsable(batch, node)) {
+                throw batch.findProblem(node.hostname()).orElseThrow();
+            }
+            progress.state(node.hostname(), "promoting");
+            nodes().setRole(node.id(), true);
+            awaitReachable(node);
+            // an interrupted run may have left the second
+            nodes().changeLabels(
+                            node.hostname(),
+                            labels ->
+                                    NodeLabels.without(
+                                            labels,
+                                            Set.of(NodeLabels.UPGRADING, NodeLabels.RESTARTING)));
+        };
+    }
+
+    private void awaitReachable(NodeSummary node) throws InterruptedException {
+        Deadline deadline = Deadline.in(clusterContext.limits().timeout());
+        while (!isReachable(node)) {
+            clusterContext.interrupts().check();
+            if (!deadline.pause(POLL_INTERVAL)) {
+                throw new BeltException.StillRunning(
+                                OperateProblem.NOT_READY,
+                                node.hostname()
+                                        + " is a manager again, and the others do not reach it yet")
+                        .withRemedy("belt node ls");
+            }
+        }
+    }
+
+    private boolean isReachable(NodeSummary node) throws InterruptedException {
+        try {
+            NodeSummary now = current(node);
+            NodeSummary.Standing standing = now.standing();
+            return now.ready() && standing != null && standing.reachability().equals("reachable");
+        } catch (BeltException.Unreachable _) { // a new leader is being elected
+            return false;
+        }
+    }
+}

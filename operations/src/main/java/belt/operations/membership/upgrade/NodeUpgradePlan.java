@@ -1,0 +1,231 @@
+package belt.operations.membership.upgrade;
+
+import belt.client.NodeSummary;
+import belt.core.BeltException;
+import belt.core.Fanout;
+import belt.core.Outcome;
+import belt.operations.access.api.Apis;
+import belt.operations.access.api.Managers;
+import belt.operations.access.ssh.ClusterSsh;
+import belt.operations.applications.relocation.Forecast;
+import belt.operations.applications.relocation.Relocation;
+import belt.operations.membership.power.Evacuation;
+import belt.operations.membership.upgrade.PackageUpgrades.Newer;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.cluster.NodeLabels;
+import belt.operations.workspace.plan.PlannedChange;
+import belt.provider.Machine;
+import belt.provider.MachineState;
+import belt.provision.ssh.SshClient;
+import belt.provision.ssh.SshSession;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Which nodes are upgraded, and what of them. Nothing is changed yet.
+///
+/// @param steps a node each
+/// @param current names of nodes that need no upgrade
+public record NodeUpgradePlan(List<Step> steps, List<String> current) {
+    /// What to upgrade beside beltd.
+    ///
+    /// @param engine the engine
+    /// @param system every package, the kernel included
+    /// @param reboot reboot in any case
+    public record Scope(boolean engine, boolean system, boolean reboot) {
+        boolean packages() {
+            return engine || system;
+        }
+    }
+
+    /// One node.
+    ///
+    /// @param update what provisioning would change on it; empty if nothing
+    /// @param newer what its package source has newer, of what is to be upgraded
+    /// @param reboot whether it reboots in any case
+    public record Step(
+            Machine machine, NodeSummary node, String update, Newer newer, boolean reboot) {
+        /// Whether its containers may end, so that its tasks move before.
+        boolean interrupts() {
+            return reboot || !newer.equals(Newer.NOTHING) || interrupted();
+        }
+
+        boolean interrupted() {
+            return Evacuation.isMarked(node);
+        }
+
+        /// Whether an earlier upgrade ended between the two halves of its reboot.
+        boolean leftStopped() {
+            return isLeftStopped(machine, node);
+        }
+
+        /// Whether an earlier upgrade did not see its beltd come back.
+        private boolean restarting() {
+            return node.spec().textMap("Labels").containsKey(NodeLabels.RESTARTING);
+        }
+
+        private boolean isNeeded() {
+            return !update.isEmpty() || interrupts() || restarting();
+        }
+
+        private PlannedChange planned() {
+            var parts = new ArrayList<String>();
+            if (interrupted() || restarting()) {
+                parts.add("finish an interrupted upgrade");
+            }
+            if (!update.isEmpty()) {
+                parts.add(update);
+            }
+            if (!newer.engine().isEmpty()) {
+                parts.add("engine " + node.engineVersion() + " → " + newer.engine());
+            }
+            if (newer.packages() > 0) {
+                parts.add(newer.packages() + " packages");
+            }
+            if (reboot || newer.reboot()) {
+                parts.add("reboot");
+            }
+            return PlannedChange.update("node", machine.name(), String.join(", ", parts));
+        }
+    }
+
+    /// @param machines those to upgrade
+    /// @param nodes all nodes of the cluster
+    /// @throws BeltException.InvalidInput if one of them is no node of the cluster
+    public static NodeUpgradePlan of(
+            ClusterContext clusterContext,
+            List<Machine> machines,
+            List<NodeSummary> nodes,
+            Scope scope)
+            throws InterruptedException {
+        var byName = new HashMap<String, NodeSummary>();
+        nodes.forEach(each -> byName.merge(each.hostname(), each, (a, b) -> a.ready() ? a : b));
+        Map<String, String> updates = PendingUpdates.of(clusterContext, machines);
+        List<Machine> asked =
+                machines.stream()
+                        .filter(each -> !isLeftStopped(each, byName.get(each.name())))
+                        .toList();
+        Map<String, Newer> newer =
+                scope.packages() ? newer(clusterContext, asked, scope) : Map.of();
+        var steps = new ArrayList<Step>();
+        var current = new ArrayList<String>();
+        for (Machine machine : machines) {
+            NodeSummary node = byName.get(machine.name());
+            if (node == null) {
+                throw new BeltException.InvalidInput(
+                                UpgradeProblem.NO_NODE,
+                                machine.name() + " is no node of the cluster")
+                        .withRemedy("belt repair " + machine.name());
+            }
+            var step =
+                    new Step(
+                            machine,
+                            node,
+                            updates.getOrDefault(machine.name(), ""),
+                            newer.getOrDefault(machine.name(), Newer.NOTHING),
+                            scope.reboot());
+            if (step.isNeeded()) {
+                steps.add(step);
+            } else {
+                current.add(machine.name());
+            }
+        }
+        return new NodeUpgradePlan(List.copyOf(steps), List.copyOf(current));
+    }
+
+    private static boolean isLeftStopped(Machine machine, @Nullable NodeSummary node) {
+        return machine.state() == MachineState.STOPPED && node != null && Evacuation.isMarked(node);
+    }
+
+    /// @throws BeltException if a machine cannot be asked: it could not be upgraded either
+    private static Map<String, Newer> newer(
+            ClusterContext clusterContext, List<Machine> machines, Scope scope)
+            throws InterruptedException {
+        boolean refresh = !clusterContext.planning();
+        SshClient ssh = new ClusterSsh(clusterContext).reader(machines);
+        List<Fanout.Job<Newer>> jobs =
+                machines.stream()
+                        .map(machine ->
+                                new Fanout.Job<>(
+                                        machine.name(), () -> newer(ssh, machine, scope, refresh)))
+                        .toList();
+        var found = new HashMap<String, Newer>();
+        for (Outcome<Newer> outcome : new Fanout(clusterContext.limits().parallel()).run(jobs)) {
+            switch (outcome) {
+                case Outcome.Done<Newer>(var name, var value) -> found.put(name, value);
+                case Outcome.Failed<Newer>(_, var problem) -> throw problem;
+            }
+        }
+        return found;
+    }
+
+    private static Newer newer(SshClient ssh, Machine machine, Scope scope, boolean refresh)
+            throws InterruptedException {
+        try (SshSession session = ssh.connect(ClusterSsh.target(machine))) {
+            Newer all = PackageUpgrades.newer(session, refresh);
+            return new Newer(
+                    all.engine(),
+                    scope.system() ? all.packages() : 0,
+                    scope.system() && all.reboot());
+        }
+    }
+
+    /// Workers whose tasks continue together, then the others in batches, then managers sequentially, the leader last.
+    List<List<Step>> batches(List<NodeSummary> nodes, int size) {
+        var batches = new ArrayList<List<Step>>();
+        for (List<Step> group : Managers.of(nodes).inTurn(steps, step -> step.machine().name())) {
+            List<Step> calm = group.stream().filter(step -> !step.interrupts()).toList();
+            List<Step> others =
+                    group.stream()
+                            .filter(Step::interrupts)
+                            .sorted(Comparator.comparing(step -> !step.interrupted()))
+                            .toList();
+            if (!calm.isEmpty()) {
+                batches.add(calm);
+            }
+            for (int at = 0; at < others.size(); at += size) {
+                batches.add(others.subList(at, Math.min(others.size(), at + size)));
+            }
+        }
+        return batches;
+    }
+
+    /// What becomes of the tasks that have to move, batch after batch.
+    public Relocation relocation(ClusterContext clusterContext, List<NodeSummary> nodes, int size)
+            throws InterruptedException {
+        if (interrupted().isEmpty()) {
+            return Relocation.NONE;
+        }
+        List<List<NodeSummary>> groups =
+                batches(nodes, size).stream()
+                        .map(batch ->
+                                batch.stream().filter(Step::interrupts).map(Step::node).toList())
+                        .toList();
+        return Forecast.of(Apis.of(clusterContext.silent()).manager().client())
+                .inTurn(groups, Evacuation::availabilityAfter)
+                .result();
+    }
+
+    /// The plan, a line a node.
+    public List<PlannedChange> planned() {
+        return Stream.concat(
+                        steps.stream().map(Step::planned),
+                        current.stream()
+                                .map(name -> PlannedChange.keep("node", name, "is up to date")))
+                .toList();
+    }
+
+    /// The names of nodes whose machines are interrupted.
+    public Set<String> interrupted() {
+        return steps.stream()
+                .filter(Step::interrupts)
+                .map(step -> step.machine().name())
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,87 @@
+package belt.operations.membership.upgrade;
+
+import belt.client.NodeSummary;
+import belt.operations.applications.relocation.Relocation;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.provider.Machine;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Decides which nodes an upgrade changes, and in which way. Changes nothing.
+///
+/// @param nodes all nodes of the cluster
+/// @param batch how many workers are drained at once
+public record UpgradePlanner(
+        ClusterContext clusterContext,
+        List<NodeSummary> nodes,
+        NodeUpgradePlan.Scope scope,
+        int batch) {
+    /// Fewer managers have no majority without one of them.
+    private static final int MIN_MANAGERS_TO_DEMOTE = 3;
+
+    private static final ManagerUpgradePlan NO_MANAGERS =
+            new ManagerUpgradePlan(List.of(), List.of(), null, null);
+
+    /// Managers get their beltd by demotion if there are enough of them; all other work is done in place.
+    ///
+    /// @param named empty for all nodes
+    /// @param all the cluster's machines
+    public UpgradePlan cluster(List<Machine> named, List<Machine> all) throws InterruptedException {
+        List<Machine> chosen = named.isEmpty() ? among(all, _ -> true) : named;
+        boolean demote =
+                nodes.stream().filter(ManagerUpgradePlan::isManager).count()
+                        >= MIN_MANAGERS_TO_DEMOTE;
+        List<Machine> managers =
+                among(
+                        chosen,
+                        demote ? ManagerUpgradePlan::isManager : ManagerUpgradePlan::isMarked);
+        boolean onlyBeltd = scope.equals(new NodeUpgradePlan.Scope(false, false, false));
+        return plan(
+                managers.isEmpty()
+                        ? NO_MANAGERS
+                        : ManagerUpgradePlan.of(clusterContext, managers, nodes, Optional.empty()),
+                chosen.stream().filter(each -> !onlyBeltd || !managers.contains(each)).toList());
+    }
+
+    /// Only managers, by demotion.
+    ///
+    /// @param named empty for all managers
+    /// @param size their new size; empty if they keep theirs
+    public UpgradePlan managers(List<Machine> named, Optional<String> size)
+            throws InterruptedException {
+        return plan(ManagerUpgradePlan.of(clusterContext, named, nodes, size), List.of());
+    }
+
+    /// Each node in place.
+    ///
+    /// @param named empty for all workers
+    /// @param all the cluster's machines
+    public UpgradePlan nodes(List<Machine> named, List<Machine> all) throws InterruptedException {
+        return plan(NO_MANAGERS, named.isEmpty() ? among(all, node -> !node.manager()) : named);
+    }
+
+    private UpgradePlan plan(ManagerUpgradePlan managers, List<Machine> others)
+            throws InterruptedException {
+        NodeUpgradePlan inPlace = NodeUpgradePlan.of(clusterContext, others, nodes, scope);
+        return new UpgradePlan(
+                nodes,
+                managers,
+                managers.steps().isEmpty() ? Relocation.NONE : managers.relocation(clusterContext),
+                inPlace,
+                inPlace.relocation(clusterContext, nodes, batch),
+                scope,
+                batch);
+    }
+
+    private List<Machine> among(List<Machine> machines, Predicate<NodeSummary> wanted) {
+        Set<String> names =
+                nodes.stream()
+                        .filter(wanted)
+                        .map(NodeSummary::hostname)
+                        .collect(Collectors.toSet());
+        return machines.stream().filter(machine -> names.contains(machine.name())).toList();
+    }
+}

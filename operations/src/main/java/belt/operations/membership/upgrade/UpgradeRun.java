@@ -1,0 +1,36 @@
+package belt.operations.membership.upgrade;
+
+import belt.client.NodeSummary;
+import belt.core.Outcome;
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.machines.machine.OutcomeSummary;
+import belt.operations.workspace.cluster.ClusterContext;
+import belt.provider.Machine;
+import java.util.List;
+
+/// Carries out an {@link UpgradePlan}.
+///
+/// @param again the command that continues it after an interruption
+public record UpgradeRun(ClusterContext clusterContext, Progress progress, String again) {
+    public void run(UpgradePlan plan) throws InterruptedException {
+        List<NodeSummary> nodes = plan.nodes();
+        if (!plan.managers().steps().isEmpty()) {
+            new ManagerUpgrade(clusterContext, progress, again).run(plan.managers());
+            if (plan.inPlace().steps().isEmpty()) {
+                return;
+            }
+            nodes = Apis.of(clusterContext).manager().client().nodes(); // another manager leads now
+        }
+        List<Outcome<Machine>> outcomes =
+                new NodeUpgrade(
+                                clusterContext,
+                                progress,
+                                plan.scope(),
+                                plan.batch(),
+                                plan.byDrain())
+                        .run(plan.inPlace(), nodes);
+        OutcomeSummary.remember(clusterContext.cluster(), outcomes);
+        OutcomeSummary.require(outcomes, "were not upgraded");
+    }
+}

@@ -1,5 +1,0 @@
-/// Programs that watch the cluster.
-@NullMarked
-package belt.operations.monitor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Turning machines into nodes: the node bundle, images, the steps on each machine.
-@NullMarked
-package belt.operations.node;
-
-import org.jspecify.annotations.NullMarked;

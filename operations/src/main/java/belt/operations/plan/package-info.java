@@ -1,5 +1,0 @@
-/// Plans as data: what a command would change, for people, for programs and for comparison.
-@NullMarked
-package belt.operations.plan;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Machines started, stopped, restarted and resized in turn, so that the cluster keeps running.
-@NullMarked
-package belt.operations.power;
-
-import org.jspecify.annotations.NullMarked;

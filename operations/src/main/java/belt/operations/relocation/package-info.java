@@ -1,5 +1,0 @@
-/// What a change of nodes does to tasks and their data, found out before anything is changed.
-@NullMarked
-package belt.operations.relocation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// What the tasks of a service say about its progress.
-@NullMarked
-package belt.operations.service;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Compares a compose application with a cluster, and makes the difference true.
-@NullMarked
-package belt.operations.stack;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The operator's files: which cluster is in use, its inventory, journal and lock.
-@NullMarked
-package belt.operations.state;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// What somebody needs who is asked for help with a cluster.
-@NullMarked
-package belt.operations.support;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,171 @@
+package belt.operations.up.autoscale;
+
+import belt.core.BeltException;
+import belt.core.Deadline;
+import belt.operations.Progress;
+import belt.operations.access.api.Apis;
+import belt.operations.access.mirror.ClusterLock;
+import belt.operations.access.mirror.FolderRefresh;
+import belt.operations.applications.group.GroupStatus;
+import belt.operations.up.clusterfile.Group;
+import belt.operations.up.clusterfile.GroupRules;
+import belt.operations.workspace.cluster.ClusterContext;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Keeps the groups of a cluster whole and between their bounds: it looks, takes one step, and looks again. It holds the cluster's lock only
+/// for a step, and decides anew once it has it, so operators and other controllers may work beside it. Not thread-safe.
+public final class GroupController {
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    /// The pause is at least so many times as long as the look, which is long in a large cluster.
+    private static final int REST = 4;
+
+    private final ClusterContext context;
+    private final Progress progress;
+    private final StatusBoard board;
+    private final GroupSurvey survey;
+    private String lastTrouble = "";
+
+    /// Whether the journal is known to have no open creation.
+    private boolean resumed;
+
+    /// @param progress shows the steps of machines
+    public GroupController(ClusterContext context, Progress progress) {
+        this.context = context;
+        this.progress = progress;
+        this.board = new StatusBoard(context);
+        this.survey = new GroupSurvey(context, new Offers(context, board));
+    }
+
+    /// What it would do at once. It calls no node dead or idle, since that takes time.
+    public GroupPlan plan() throws InterruptedException {
+        return look(false);
+    }
+
+    /// Until it is interrupted, or the cluster's folder is gone.
+    public void run() throws InterruptedException {
+        Thread beat = Thread.ofVirtual().name("autoscale-status").start(board::beat);
+        try {
+            while (Files.isDirectory(context.cluster().folder())) {
+                context.interrupts().check();
+                long begun = System.nanoTime();
+                FolderRefresh.run(context, context.cluster());
+                if (!tryRound()) {
+                    Duration pause =
+                            Duration.ofNanos(
+                                    Math.clamp(
+                                            (System.nanoTime() - begun) * REST,
+                                            INTERVAL.toNanos(),
+                                            GroupStatus.BEAT.toNanos()));
+                    Deadline.in(pause)
+                            .await(Duration.ofMillis(200), context.interrupts()::requested);
+                }
+            }
+        } finally {
+            beat.interrupt();
+        }
+    }
+
+    private boolean tryRound() throws InterruptedException {
+        try {
+            boolean changed = round();
+            lastTrouble = "";
+            return changed;
+        } catch (BeltException e) { // no manager answers, or somebody else has the lock
+            if (!e.code().id().equals(lastTrouble)) {
+                context.out().say("waiting: " + e.getMessage());
+            }
+            lastTrouble = e.code().id();
+            return false;
+        }
+    }
+
+    /// @return whether it took a step
+    boolean round() throws InterruptedException {
+        if (findNext(look(false)).isEmpty() && (resumed || findInterrupted().isEmpty())) {
+            return false;
+        }
+        try (var _ = ClusterLock.takeToPlan(context, "cluster autoscale")) {
+            Optional<Group> interrupted = findInterrupted();
+            if (interrupted.isPresent()) {
+                var changes = new GroupChanges(context, progress, survey.vanished());
+                board.begin(interrupted.get(), "continues to add machines");
+                attempt(
+                        interrupted.get(),
+                        GroupStep.Kind.ADD,
+                        changes,
+                        () -> changes.resume(interrupted.get()));
+                return true;
+            }
+            Optional<GroupStep> step = findNext(look(true));
+            if (step.isPresent()) {
+                take(step.get());
+            }
+            return step.isPresent();
+        }
+    }
+
+    /// A group with an open creation that may be continued now.
+    private Optional<Group> findInterrupted() throws InterruptedException {
+        List<Group> open =
+                board.read().groups().stream()
+                        .filter(
+                                new GroupChanges(context, progress, survey.vanished())
+                                        ::hasOpenCreations)
+                        .toList();
+        resumed = open.isEmpty();
+        return open.stream().filter(group -> !board.blocks(group, GroupStep.Kind.ADD)).findFirst();
+    }
+
+    private GroupPlan look(boolean thorough) throws InterruptedException {
+        GroupRules rules = board.read();
+        GroupPlan plan =
+                GroupPlan.of(
+                        survey.look(
+                                Apis.of(context).manager().client(),
+                                rules,
+                                board.status(),
+                                thorough));
+        board.found(plan.held(), survey.futile(), survey.keptDead());
+        board.forgetFailuresBut(plan.steps());
+        return plan;
+    }
+
+    private Optional<GroupStep> findNext(GroupPlan plan) {
+        return plan.steps().stream()
+                .filter(step -> !board.blocks(step.group(), step.kind()))
+                .findFirst();
+    }
+
+    private void take(GroupStep planned) throws InterruptedException {
+        // after machines that were of no use, one shows whether the next are
+        GroupStep step =
+                planned.kind() == GroupStep.Kind.ADD && board.hasPaid(planned.group())
+                        ? new GroupStep(
+                                planned.kind(),
+                                planned.group(),
+                                planned.names().subList(0, 1),
+                                planned.reason())
+                        : planned;
+        board.begin(step);
+        var changes = new GroupChanges(context, progress, survey.vanished());
+        attempt(step.group(), step.kind(), changes, () -> changes.run(step));
+    }
+
+    private void attempt(
+            Group group, GroupStep.Kind kind, GroupChanges changes, GroupChanges.Work work)
+            throws InterruptedException {
+        try {
+            work.run();
+            board.succeeded(group, kind);
+        } catch (BeltException e) {
+            resumed = false;
+            board.failed(group, kind, e, changes.paidInVain());
+        } finally {
+            survey.forgetMachines();
+        }
+    }
+}

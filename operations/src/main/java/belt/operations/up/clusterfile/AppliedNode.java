@@ -1,0 +1,82 @@
+package belt.operations.up.clusterfile;
+
+import belt.client.JsonObject;
+import belt.model.group.GroupLabels;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// What `up` set on a node: its role as a manager, and labels. Only that may be reverted. Stored in a label of the
+/// node, so that every operator's belt sees it.
+///
+/// @param manager whether a file made it a manager
+/// @param labels names of the labels that a file set
+public record AppliedNode(boolean manager, Set<String> labels) {
+    /// The node label that holds it.
+    public static final String LABEL = "belt.yaml.applied";
+
+    public AppliedNode {
+        labels = Set.copyOf(labels);
+    }
+
+    /// @param all a node's labels
+    public static AppliedNode of(Map<String, String> all) {
+        try {
+            String text = all.getOrDefault(LABEL, "{}");
+            JsonObject json = JsonObject.parse(text.getBytes(StandardCharsets.UTF_8));
+            return new AppliedNode(
+                    json.text("role").equals("manager"), Set.copyOf(json.texts("labels")));
+        } catch (IOException _) {
+            return new AppliedNode(false, Set.of()); // overwritten: nothing is known to be a file's
+        }
+    }
+
+    public AppliedNode withRole(boolean asManager) {
+        return new AppliedNode(asManager, labels);
+    }
+
+    /// The node's labels with the file's: those that the file set and no longer names are removed, all others stay.
+    ///
+    /// @param live the node's labels
+    /// @param specified the file's
+    public static Map<String, String> merge(
+            Map<String, String> live, Map<String, String> specified) {
+        AppliedNode last = of(live);
+        var merged = new LinkedHashMap<>(live);
+        var gone = new HashSet<>(last.labels());
+        gone.removeAll(specified.keySet());
+        merged.keySet().removeAll(gone);
+        merged.putAll(specified);
+        return new AppliedNode(last.manager(), specified.keySet()).writtenTo(merged);
+    }
+
+    /// The labels with this record among them; without it if it is empty.
+    public Map<String, String> writtenTo(Map<String, String> all) {
+        var written = new LinkedHashMap<>(all);
+        if (!manager && labels.isEmpty()) {
+            written.remove(LABEL);
+            return written;
+        }
+        var json = JsonObject.empty();
+        if (manager) {
+            json.put("manager", "role");
+        }
+        if (!labels.isEmpty()) {
+            json.put(List.copyOf(labels.stream().sorted().toList()), "labels");
+        }
+        written.put(LABEL, json.toString());
+        return written;
+    }
+
+    /// The labels that are meant for people.
+    public static Map<String, String> visible(Map<String, String> all) {
+        var visible = new LinkedHashMap<>(all);
+        visible.remove(LABEL);
+        visible.remove(GroupLabels.PROGRAM);
+        return visible;
+    }
+}

@@ -1,0 +1,160 @@
+package belt.operations.up.clusterfile;
+
+import belt.client.ServiceDocument;
+import belt.operations.workspace.cluster.MachineLabels;
+import belt.operations.workspace.cluster.PoolRequest;
+import belt.provision.system.SystemRelease;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a cluster's file asks for. `docs/reference/belt-yaml.md` describes every key.
+///
+/// @param name the cluster's name
+/// @param machines groups of machines, in the file's order
+/// @param services services, in the file's order
+/// @param compose paths of compose files that describe the application; each is laid over those before it
+/// @param pool where the subnets of networks come from
+/// @param rules those of its machines whose number changes
+public record ClusterFile(
+        String name,
+        List<Machines> machines,
+        List<Service> services,
+        List<String> compose,
+        PoolRequest pool,
+        GroupRules rules) {
+    public ClusterFile {
+        machines = List.copyOf(machines);
+        services = List.copyOf(services);
+        compose = List.copyOf(compose);
+    }
+
+    /// How many managers all groups make together.
+    public long managers() {
+        return machines.stream()
+                .filter(Machines::manager)
+                .mapToLong(group -> group.names().size())
+                .sum();
+    }
+
+    /// The same with as many machines of each {@link Group} as `belt up` is to have.
+    ///
+    /// @param existing names of machines
+    public ClusterFile sized(Set<String> existing) {
+        return withGroups(group -> group.namesAmong(existing));
+    }
+
+    /// The same with each {@link Group} at its `max`.
+    public ClusterFile largest() {
+        return withGroups(group -> group.machines().names().subList(0, group.max()));
+    }
+
+    private ClusterFile withGroups(Function<Group, List<String>> names) {
+        Set<String> places =
+                rules.groups().stream()
+                        .map(group -> group.machines().where())
+                        .collect(Collectors.toSet());
+        Stream<Machines> groups =
+                rules.groups().stream()
+                        .map(group ->
+                                group.machines()
+                                        .with(names.apply(group), group.machines().options()))
+                        .filter(group -> !group.names().isEmpty());
+        return new ClusterFile(
+                name,
+                Stream.concat(
+                                machines.stream().filter(each -> !places.contains(each.where())),
+                                groups)
+                        .toList(),
+                services,
+                compose,
+                pool,
+                rules);
+    }
+
+    /// All machine names, in the file's order.
+    public List<String> names() {
+        return machines.stream().flatMap(group -> group.names().stream()).toList();
+    }
+
+    /// A group of like machines.
+    ///
+    /// @param names expanded names
+    /// @param manager whether they become managers
+    /// @param roleGiven whether the file names the role; workers need not be named
+    /// @param provider the provider's name
+    /// @param size in the provider's spelling
+    /// @param region empty = the provider's default
+    /// @param image empty = the provider's default
+    /// @param system whose packages they use; empty for what they say of themselves
+    /// @param engine whether they get a container engine
+    /// @param labels node labels
+    /// @param options more options of the provider
+    /// @param where the place in the file, for messages
+    public record Machines(
+            List<String> names,
+            boolean manager,
+            boolean roleGiven,
+            String provider,
+            String size,
+            String region,
+            String image,
+            Optional<SystemRelease> system,
+            boolean engine,
+            Map<String, String> labels,
+            Map<String, String> options,
+            String where) {
+        public Machines {
+            names = List.copyOf(names);
+            labels = Map.copyOf(labels);
+            options = Map.copyOf(options);
+        }
+
+        /// The labels that their provider keeps.
+        public Map<String, String> machineLabels() {
+            var kept = new HashMap<String, String>();
+            if (!engine) {
+                kept.put(MachineLabels.ENGINE, MachineLabels.NO_ENGINE);
+            }
+            system.ifPresent(release -> kept.put(MachineLabels.SYSTEM, release.text()));
+            return kept;
+        }
+
+        /// As many machines as these names, of the same kind.
+        public Machines with(List<String> others, Map<String, String> theirOptions) {
+            return new Machines(
+                    others,
+                    manager,
+                    roleGiven,
+                    provider,
+                    size,
+                    region,
+                    image,
+                    system,
+                    engine,
+                    labels,
+                    theirOptions,
+                    where);
+        }
+    }
+
+    /// A service, with details that only the file has.
+    ///
+    /// @param wanted the service; of keys that are missing the default
+    /// @param given the file's short keys, and the {@link belt.client.ServiceField#key} of each field that it sets with those of compose
+    /// @param where the place in the file, for messages
+    public record Service(ServiceDocument wanted, Set<String> given, String where) {
+        public Service {
+            given = Set.copyOf(given);
+        }
+
+        public String name() {
+            return wanted.name();
+        }
+    }
+}

@@ -1,0 +1,241 @@
+package belt.operations.up.clusterfile;
+
+import belt.core.BeltException;
+import belt.core.NodePattern;
+import belt.core.ShellWords;
+import belt.core.yaml.YamlNode;
+import belt.core.yaml.YamlProblem;
+import belt.operations.workspace.cluster.PoolRequest;
+import belt.operations.workspace.cluster.Providers;
+import belt.operations.workspace.file.OperatorFile;
+import belt.provision.system.SystemRelease;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// Reads a cluster's file. Every error names the line and the column, unknown keys the nearest known one.
+public final class ClusterFileReader {
+    private static final List<String> TOP =
+            List.of(
+                    "cluster",
+                    "provider",
+                    "machines",
+                    "services",
+                    "compose",
+                    GroupKeys.KEY,
+                    PoolRequest.KEY,
+                    PoolRequest.MASK_KEY);
+    private static final List<String> MACHINE =
+            List.of(
+                    "name",
+                    "min",
+                    "max",
+                    "role",
+                    "size",
+                    "provider",
+                    "region",
+                    "image",
+                    "os",
+                    "engine",
+                    "labels",
+                    "options");
+
+    static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_-]*";
+
+    private ClusterFileReader() {}
+
+    /// @param maxNames how many names a pattern may make
+    /// @throws BeltException.InvalidInput if the file cannot be read or says something that cannot be
+    public static ClusterFile read(Path file, int maxNames) {
+        return parse(file.toString(), OperatorFile.text(file), maxNames);
+    }
+
+    /// With the usual limit of names.
+    public static ClusterFile parse(String label, String text) {
+        return parse(label, text, NodePattern.LIMIT);
+    }
+
+    /// @param label what to call the text in messages
+    /// @param maxNames how many names a pattern may make
+    public static ClusterFile parse(String label, String text, int maxNames) {
+        YamlNode root = YamlNode.read(label, text);
+        if (root instanceof YamlNode.Mapping keys
+                && keys.get("services") != null
+                && keys.get("cluster") == null
+                && keys.get("machines") == null) {
+            throw root.bad(YamlProblem.MISSING_KEY, "the key cluster is missing")
+                    .withDetail(
+                            "this looks like a compose file: name it with compose: in a belt.yaml, or deploy it to the cluster in use")
+                    .withRemedy("belt stack deploy -c " + ShellWords.quote(label) + " NAME");
+        }
+        Map<String, YamlNode> top = root.entries(TOP);
+        String name = root.require(top, "cluster").read(ClusterFileReader::name);
+        String provider =
+                top.containsKey("provider")
+                        ? Providers.recorded(part(top, "provider").text())
+                        : "local";
+        var machines = new ArrayList<ClusterFile.Machines>();
+        var groups = new ArrayList<Group>();
+        for (YamlNode part : root.require(top, "machines").elements()) {
+            machines.add(machines(part, provider, maxNames));
+            GroupKeys.group(part, part.entries(MACHINE), machines.getLast()).ifPresent(groups::add);
+        }
+        refuseTwice(machines, root);
+        var services = new ArrayList<ClusterFile.Service>();
+        if (top.containsKey("services")) {
+            part(top, "services")
+                    .entries(List.of())
+                    .forEach((key, part) ->
+                            services.add(
+                                    ServiceEntry.read(
+                                            key,
+                                            part,
+                                            Path.of(label).toAbsolutePath().resolveSibling(""))));
+        }
+        var file =
+                new ClusterFile(
+                        name,
+                        machines,
+                        services,
+                        compose(label, top),
+                        pool(top),
+                        GroupKeys.rules(root, top.get(GroupKeys.KEY), groups));
+        if (file.managers() == 0) {
+            throw root.require(top, "machines")
+                    .bad(YamlProblem.BAD_VALUE, "no machine has the role manager")
+                    .withDetail(
+                            "write role: manager at one group of machines; 1, 3 or 5 managers make sense");
+        }
+        return file;
+    }
+
+    /// Reads {@link GroupRules#text}.
+    static GroupRules rules(String label, String text) {
+        YamlNode root = YamlNode.read(label, text);
+        Map<String, YamlNode> top = root.entries(TOP);
+        List<Group> groups =
+                root.require(top, "machines").elements().stream()
+                        .flatMap(part ->
+                                GroupKeys.group(
+                                        part,
+                                        part.entries(MACHINE),
+                                        machines(part, "local", Integer.MAX_VALUE))
+                                        .stream())
+                        .toList();
+        return GroupKeys.rules(root, top.get(GroupKeys.KEY), groups);
+    }
+
+    private static PoolRequest pool(Map<String, YamlNode> top) {
+        OptionalInt mask =
+                top.containsKey(PoolRequest.MASK_KEY)
+                        ? OptionalInt.of(part(top, PoolRequest.MASK_KEY).read(PoolRequest::mask))
+                        : OptionalInt.empty();
+        if (!top.containsKey(PoolRequest.KEY)) {
+            return new PoolRequest(List.of(), mask);
+        }
+        YamlNode ranges = part(top, PoolRequest.KEY);
+        try {
+            return new PoolRequest(
+                    ranges.elements().stream().map(each -> each.read(PoolRequest::range)).toList(),
+                    mask);
+        } catch (IllegalArgumentException e) {
+            throw ranges.bad(YamlProblem.BAD_VALUE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Paths are relative to the file.
+    private static List<String> compose(String label, Map<String, YamlNode> top) {
+        return top.containsKey("compose")
+                ? part(top, "compose").elements().stream()
+                        .map(each -> each.read(text -> sibling(label, text)))
+                        .toList()
+                : List.of();
+    }
+
+    private static String sibling(String label, String path) {
+        if (path.isBlank()) {
+            throw new IllegalArgumentException("the path of a compose file belongs here");
+        }
+        return Path.of(label).resolveSibling(path).normalize().toString();
+    }
+
+    private static YamlNode part(Map<String, YamlNode> entries, String key) {
+        YamlNode part = entries.get(key);
+        if (part == null) {
+            throw new IllegalStateException(key + " was looked for before");
+        }
+        return part;
+    }
+
+    private static String name(String text) {
+        if (!text.matches(NAME)) {
+            throw new IllegalArgumentException(
+                    "a name has letters, digits, - and _, and begins with a letter or digit");
+        }
+        return text;
+    }
+
+    private static ClusterFile.Machines machines(YamlNode part, String provider, int maxNames) {
+        Map<String, YamlNode> keys = part.entries(MACHINE);
+        List<String> names =
+                part.require(keys, "name")
+                        .read(text -> NodePattern.expandAll(List.of(text), maxNames));
+        return new ClusterFile.Machines(
+                names,
+                keys.containsKey("role") && part(keys, "role").read(ClusterFileReader::isManager),
+                keys.containsKey("role"),
+                keys.containsKey("provider")
+                        ? Providers.recorded(part(keys, "provider").text())
+                        : provider,
+                keys.containsKey("size") ? part(keys, "size").text() : "1gb",
+                keys.containsKey("region") ? part(keys, "region").text() : "",
+                keys.containsKey("image") ? part(keys, "image").text() : "",
+                keys.containsKey("os")
+                        ? Optional.of(part(keys, "os").read(SystemRelease::parse))
+                        : Optional.empty(),
+                !keys.containsKey("engine")
+                        || part(keys, "engine").read(ClusterFileReader::yesOrNo),
+                keys.containsKey("labels") ? part(keys, "labels").texts() : Map.of(),
+                keys.containsKey("options") ? part(keys, "options").texts() : Map.of(),
+                part.where());
+    }
+
+    private static void refuseTwice(List<ClusterFile.Machines> groups, YamlNode root) {
+        var seen = new HashMap<String, String>();
+        for (ClusterFile.Machines group : groups) {
+            for (String name : group.names()) {
+                String before = seen.put(name, group.where());
+                if (before != null) {
+                    throw root.bad(
+                            YamlProblem.BAD_VALUE,
+                            "the machine "
+                                    + name
+                                    + " is named twice, at "
+                                    + before
+                                    + " and "
+                                    + group.where());
+                }
+            }
+        }
+    }
+
+    private static boolean isManager(String text) {
+        return switch (text) {
+            case "manager" -> true;
+            case "worker" -> false;
+            default -> throw new IllegalArgumentException("neither manager nor worker");
+        };
+    }
+
+    private static boolean yesOrNo(String text) {
+        return switch (text) {
+            case "true", "yes" -> true;
+            case "false", "no", "none" -> false;
+            default -> throw new IllegalArgumentException("neither true nor false");
+        };
+    }
+}

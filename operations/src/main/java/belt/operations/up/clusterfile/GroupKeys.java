@@ -1,0 +1,146 @@
+package belt.operations.up.clusterfile;
+
+import belt.core.Durations;
+import belt.core.Words;
+import belt.core.yaml.YamlNode;
+import belt.core.yaml.YamlProblem;
+import belt.operations.workspace.cluster.Nodes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Reads `min` and `max` of machines, and the key `autoscale`.
+final class GroupKeys {
+    static final String KEY = "autoscale";
+    private static final List<String> SETTINGS =
+            List.of("controller", "budget", "replacements", "down", "idle");
+    private static final int MAX_REPLACEMENTS = 1000;
+    private static final Duration MIN_TIME = Duration.ofSeconds(5);
+
+    private GroupKeys() {}
+
+    /// @return empty if they have no bounds
+    static Optional<Group> group(
+            YamlNode part, Map<String, YamlNode> keys, ClusterFile.Machines machines) {
+        YamlNode min = keys.get("min");
+        YamlNode max = keys.get("max");
+        if (min == null && max == null) {
+            return Optional.empty();
+        }
+        String pattern = part.require(keys, "name").text();
+        if (machines.manager()) {
+            throw part.bad(YamlProblem.BAD_VALUE, pattern + ": managers have no min and max")
+                    .withDetail("belt never replaces a manager by itself");
+        }
+        if (Nodes.isExternal(machines.provider())) {
+            throw part.bad(
+                    YamlProblem.BAD_VALUE,
+                    pattern + ": own servers have no min and max, as belt cannot make them");
+        }
+        int names = machines.names().size();
+        int most = max == null ? names : max.read(text -> count(text, names));
+        int least = min == null ? 0 : min.read(text -> count(text, names));
+        if (least > most) {
+            throw Objects.requireNonNull(min)
+                    .bad(
+                            YamlProblem.BAD_VALUE,
+                            pattern + ": min " + least + " is above max " + most);
+        }
+        return Optional.of(new Group(pattern, least, most, machines));
+    }
+
+    private static int count(String text, int names) {
+        if (!text.matches("\\d{1,9}")) {
+            throw new IllegalArgumentException("a number of machines belongs here");
+        }
+        if (Integer.parseInt(text) > names) {
+            throw new IllegalArgumentException(
+                    "the group has only "
+                            + Words.count(names, "name")
+                            + "; write more, as in pool[1:"
+                            + text
+                            + "]");
+        }
+        return Integer.parseInt(text);
+    }
+
+    static GroupRules rules(YamlNode root, @Nullable YamlNode settings, List<Group> groups) {
+        if (groups.isEmpty()) {
+            if (settings != null) {
+                throw settings.bad(YamlProblem.BAD_VALUE, "no group of machines has min or max");
+            }
+            return GroupRules.NONE;
+        }
+        Map<String, YamlNode> keys = settings == null ? Map.of() : settings.entries(SETTINGS);
+        Optional<Group> paid =
+                groups.stream()
+                        .filter(group -> !group.machines().provider().equals("local"))
+                        .findFirst();
+        if (paid.isPresent() && !keys.containsKey("budget")) {
+            throw Objects.requireNonNullElse(settings, root)
+                    .bad(
+                            YamlProblem.MISSING_KEY,
+                            "machines of "
+                                    + paid.get().pattern()
+                                    + " are bought without a question, and have no budget")
+                    .withDetail(
+                            "write autoscale: {budget: 50/month}, in US dollars for all groups together, or budget: none");
+        }
+        GroupRules usual = GroupRules.NONE;
+        boolean service = find(keys, "controller", GroupKeys::isService).orElse(false);
+        if (service
+                && groups.stream().anyMatch(group -> group.machines().provider().equals("local"))) {
+            throw root.require(keys, "controller")
+                    .bad(YamlProblem.BAD_VALUE, "a manager cannot make local machines")
+                    .withDetail(
+                            "leave the key controller out, and run belt cluster autoscale on this host");
+        }
+        return new GroupRules(
+                groups,
+                service,
+                find(keys, "budget", GroupKeys::budget).orElse(usual.budget()),
+                find(keys, "replacements", GroupKeys::replacements).orElse(usual.replacements()),
+                find(keys, "down", GroupKeys::time).orElse(usual.down()),
+                find(keys, "idle", GroupKeys::time).orElse(usual.idle()));
+    }
+
+    private static <T> Optional<T> find(
+            Map<String, YamlNode> keys, String key, Function<String, T> reader) {
+        return Optional.ofNullable(keys.get(key)).map(value -> value.read(reader));
+    }
+
+    private static boolean isService(String text) {
+        return switch (text) {
+            case "service" -> true;
+            case "foreground" -> false;
+            default -> throw new IllegalArgumentException("neither service nor foreground");
+        };
+    }
+
+    private static String budget(String text) {
+        if (!text.matches("none|\\$?\\d{1,9}(\\.\\d{1,9})?(/month|/hour)?")) {
+            throw new IllegalArgumentException("no amount such as 50/month or 0.5/hour, nor none");
+        }
+        return text;
+    }
+
+    private static int replacements(String text) {
+        if (!text.matches("\\d{1,4}") || Integer.parseInt(text) > MAX_REPLACEMENTS) {
+            throw new IllegalArgumentException(
+                    "a number from 0 to " + MAX_REPLACEMENTS + " belongs here");
+        }
+        return Integer.parseInt(text);
+    }
+
+    private static Duration time(String text) {
+        Duration time = Durations.parse(text);
+        if (time.compareTo(MIN_TIME) < 0) {
+            throw new IllegalArgumentException("less than " + Durations.text(MIN_TIME));
+        }
+        return time;
+    }
+}

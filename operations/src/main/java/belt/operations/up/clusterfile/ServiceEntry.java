@@ -1,0 +1,210 @@
+package belt.operations.up.clusterfile;
+
+import belt.client.JsonObject;
+import belt.client.PublishedPort;
+import belt.client.ServiceDocument;
+import belt.client.ServiceField;
+import belt.core.ByteSize;
+import belt.core.Constraint;
+import belt.core.ShellWords;
+import belt.core.yaml.YamlNode;
+import belt.core.yaml.YamlProblem;
+import belt.operations.applications.compose.SingleService;
+import belt.operations.applications.stack.StackSpec;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Reads one of a cluster file's `services`: the keys of a compose file, and the file's own short ones.
+final class ServiceEntry {
+    /// Where compose has a key of the same name, these keep their meaning: `labels` are the service's.
+    private static final List<String> SHORT =
+            List.of(
+                    "image",
+                    "command",
+                    "runtime",
+                    "replicas",
+                    "mode",
+                    "ports",
+                    "env",
+                    "constraints",
+                    "labels",
+                    "memory",
+                    "cpus");
+
+    private final YamlNode part;
+    private final Map<String, YamlNode> keys;
+    private final Set<String> given = new HashSet<>();
+    private ServiceDocument service;
+
+    private ServiceEntry(String name, YamlNode part) {
+        this.part = part;
+        this.keys =
+                part.entries(
+                        Stream.concat(SHORT.stream(), SingleService.keys().stream())
+                                .distinct()
+                                .toList());
+        boolean exec =
+                keys.containsKey("runtime")
+                        && part.require(keys, "runtime").read(ServiceEntry::isExec);
+        this.service =
+                exec
+                        ? ServiceDocument.ofProcess(name, command(part.require(keys, "command")))
+                        : ServiceDocument.ofImage(name, part.require(keys, "image").text());
+    }
+
+    /// @param folder what its paths are relative to
+    static ClusterFile.Service read(String name, YamlNode part, Path folder) {
+        var entry = new ServiceEntry(name, part);
+        if (!name.matches(ClusterFileReader.NAME)) {
+            throw part.bad(
+                    YamlProblem.BAD_VALUE,
+                    "'" + name + "' is no service name: letters, digits, - and _");
+        }
+        entry.shortKeys();
+        entry.composeKeys(folder);
+        return new ClusterFile.Service(entry.service, entry.given, part.where());
+    }
+
+    private boolean isShort(String key) {
+        // ranges and the long syntax are compose's
+        return SHORT.contains(key)
+                && !(key.equals("ports")
+                        && part.require(keys, key).elements().stream()
+                                .anyMatch(each -> each.isMapping() || each.text().contains("-")));
+    }
+
+    private void shortKeys() {
+        keys.forEach((key, value) -> {
+            if (isShort(key)) {
+                given.add(key);
+                service = with(key, value);
+            }
+        });
+        if (keys.containsKey("mode") && part.require(keys, "mode").read(ServiceEntry::isGlobal)) {
+            service = service.asGlobal();
+        }
+    }
+
+    private ServiceDocument with(String key, YamlNode value) {
+        return switch (key) {
+            case "command" -> service.withCommand(command(value));
+            case "replicas" -> service.withReplicas(value.number(0, 1_000_000));
+            case "ports" ->
+                    service.withPorts(
+                            value.elements().stream()
+                                    .map(each -> each.read(PublishedPort::parse))
+                                    .toList());
+            case "env" -> service.with(ServiceField.ENV, env(value));
+            case "constraints" ->
+                    service.with(
+                            ServiceField.CONSTRAINTS,
+                            value.elements().stream()
+                                    .map(each -> each.read(Constraint::check))
+                                    .toList());
+            case "labels" -> service.with(ServiceField.LABELS, value.texts());
+            case "memory" ->
+                    service.withLimit(ServiceField.MEMORY, value.read(ByteSize::parse).bytes());
+            case "cpus" -> service.withLimit(ServiceField.CPUS, value.read(ServiceEntry::cpus));
+            default -> service;
+        };
+    }
+
+    private void composeKeys(Path folder) {
+        if (!(part instanceof YamlNode.Mapping all)
+                || keys.keySet().stream().allMatch(this::isShort)) {
+            return;
+        }
+        var rest =
+                new YamlNode.Mapping(
+                        all.place(),
+                        all.key(),
+                        keys.entrySet().stream()
+                                .filter(each -> !isShort(each.getKey()))
+                                .map(each ->
+                                        new YamlNode.Pair(
+                                                new YamlNode.Scalar(
+                                                        all.placeOf(each.getKey()),
+                                                        each.getKey(),
+                                                        each.getKey(),
+                                                        true,
+                                                        "tag:yaml.org,2002:str"),
+                                                each.getValue()))
+                                .toList());
+        JsonObject keysOfCompose = SingleService.read(service.name(), rest, folder);
+        ServiceDocument said = StackSpec.alone(service.name(), keysOfCompose);
+        ServiceDocument silent = StackSpec.alone(service.name(), JsonObject.empty());
+        for (ServiceField field : ServiceField.values()) {
+            if (field != ServiceField.MODE && !said.find(field).equals(silent.find(field))) {
+                give(field == service.commandField() ? "command" : field.key());
+                service = service.withFrom(said, field);
+            }
+        }
+        for (String key : List.of("mode", "replicas")) {
+            if (keysOfCompose.has("deploy", key)) {
+                give(key);
+                if (said.global() || said.job() || (key.equals("replicas") && !service.global())) {
+                    service = service.withFrom(said, ServiceField.MODE);
+                }
+            }
+        }
+    }
+
+    private void give(String key) {
+        if (!given.add(key)) {
+            throw part.require(keys, key)
+                    .bad(YamlProblem.BAD_VALUE, key + " is set by a key of compose, too")
+                    .withDetail("keep one of the two");
+        }
+    }
+
+    private static boolean isExec(String text) {
+        return switch (text) {
+            case "exec" -> true;
+            case "docker" -> false;
+            default -> throw new IllegalArgumentException("neither docker nor exec");
+        };
+    }
+
+    private static boolean isGlobal(String text) {
+        return switch (text) {
+            case "global" -> true;
+            case "replicated" -> false;
+            default -> throw new IllegalArgumentException("neither replicated nor global");
+        };
+    }
+
+    private static long cpus(String text) {
+        try {
+            double cpus = Double.parseDouble(text);
+            if (cpus >= 0.001) {
+                return Math.round(cpus * 1e9);
+            }
+        } catch (NumberFormatException e) {
+            // reported below
+        }
+        throw new IllegalArgumentException("not a number of processors from 0.001 on");
+    }
+
+    /// A list is taken as it is; a text is split as a shell does.
+    private static List<String> command(YamlNode part) {
+        List<YamlNode> elements = part.elements();
+        return part.isList() || elements.isEmpty()
+                ? elements.stream().map(YamlNode::text).toList()
+                : ShellWords.split(
+                        part.text(),
+                        () ->
+                                part.bad(
+                                        YamlProblem.BAD_VALUE,
+                                        "command has a quote that is never closed"));
+    }
+
+    private static List<String> env(YamlNode part) {
+        return part.texts().entrySet().stream()
+                .map(each -> each.getKey() + "=" + each.getValue())
+                .toList();
+    }
+}

@@ -1,5 +1,0 @@
-/// Volumes that hold their tasks: moving them between nodes, and their backups.
-@NullMarked
-package belt.operations.volume;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Why a task, a service or a node is not as it should be.
-@NullMarked
-package belt.operations.why;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,50 @@
+package belt.operations.workspace.cluster;
+
+import belt.operations.workspace.invocation.Environment;
+import belt.provider.Capability;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// The creator of machines, for people who find them at the provider later: `ada@laptop`. Recorded only at providers
+/// with tags; elsewhere nobody else sees it.
+public final class CreatorLabel {
+    private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
+    private static final int MAX_LENGTH = 60;
+
+    private CreatorLabel() {}
+
+    /// Labels with the creator's and the cluster's, where the provider has tags.
+    public static Map<String, String> sign(
+            Map<String, String> labels, String provider, ClusterContext clusterContext) {
+        Environment environment = clusterContext.environment();
+        if (!Providers.require(provider, environment).can(Capability.TAGS)) {
+            return labels;
+        }
+        var signed = new LinkedHashMap<>(labels);
+        signed.putIfAbsent(MachineLabels.CREATOR, of(environment));
+        return ClusterSites.of(clusterContext.cluster()).marked(signed);
+    }
+
+    /// The operator: `ada@laptop`.
+    public static String of(Environment environment) {
+        String user =
+                environment
+                        .variable("SUDO_USER")
+                        .or(() -> environment.variable("USER"))
+                        .orElseGet(() -> System.getProperty("user.name", "somebody"));
+        String host = host();
+        String name = host.isEmpty() ? user : user + "@" + host;
+        return name.length() > MAX_LENGTH ? name.substring(0, MAX_LENGTH) : name;
+    }
+
+    private static String host() {
+        try {
+            return Files.exists(HOST_NAME) ? Files.readString(HOST_NAME).strip() : "";
+        } catch (IOException _) {
+            return ""; // the user's name alone then
+        }
+    }
+}

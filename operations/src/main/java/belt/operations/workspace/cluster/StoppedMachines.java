@@ -1,0 +1,86 @@
+package belt.operations.workspace.cluster;
+
+import belt.core.BeltException;
+import belt.operations.workspace.invocation.Invocation;
+import belt.operations.workspace.state.ClusterState;
+import belt.provider.Machine;
+import belt.provider.MachineProvider;
+import belt.provider.MachineState;
+import belt.provider.Selection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Keeps commands from dialling a stopped machine: the address on record may be a private one, or another customer's by
+/// now. Thread-safe: the object's lock guards the listings.
+public final class StoppedMachines {
+    /// A dashboard stays open while machines are started.
+    private static final Duration LISTING_LIFE = Duration.ofSeconds(30);
+
+    private final Invocation invocation;
+    private final ClusterState cluster;
+    private final Map<String, Listing> byProvider = new HashMap<>();
+
+    private record Listing(Instant at, List<Machine> machines) {}
+
+    public StoppedMachines(Invocation invocation, ClusterState cluster) {
+        this.invocation = invocation;
+        this.cluster = cluster;
+    }
+
+    /// Whether belt could start a machine whose record says that it is stopped. An own server has that state whenever it
+    /// did not answer.
+    public static boolean isRecorded(Machine machine) {
+        return machine.state() == MachineState.STOPPED && !Nodes.isExternal(machine);
+    }
+
+    /// Asks the provider about a machine that is on record as stopped, since the record may be outdated. One of which the
+    /// provider says nothing passes.
+    ///
+    /// @throws BeltException.Unreachable if it is stopped, or runs at another address than the recorded one
+    public void requireRunning(Machine machine) {
+        if (!isRecorded(machine)) {
+            return;
+        }
+        Optional<Machine> now =
+                listing(machine.provider()).stream()
+                        .filter(each -> each.id().equals(machine.id()))
+                        .findFirst();
+        if (now.filter(StoppedMachines::isRecorded).isPresent()) {
+            throw notRunning(machine, " is stopped");
+        }
+        Optional<String> address = now.flatMap(each -> each.addresses().stream().findFirst());
+        if (address.isPresent() && !address.equals(machine.addresses().stream().findFirst())) {
+            throw notRunning(machine, " is on record as stopped, but runs at " + address.get());
+        }
+    }
+
+    private static BeltException notRunning(Machine machine, String what) {
+        return new BeltException.Unreachable(MachineProblem.NOT_RUNNING, machine.name() + what)
+                .withRemedy("belt start " + machine.name());
+    }
+
+    private synchronized List<Machine> listing(String provider) {
+        Instant now = invocation.environment().clock().instant();
+        Listing known = byProvider.get(provider);
+        if (known == null || now.isAfter(known.at().plus(LISTING_LIFE))) {
+            known = new Listing(now, ask(provider));
+            byProvider.put(provider, known);
+        }
+        return known.machines();
+    }
+
+    private List<Machine> ask(String name) {
+        try (MachineProvider provider = ClusterContext.of(invocation, cluster).open(name)) {
+            return provider.list(Selection.cluster());
+        } catch (BeltException e) {
+            invocation.out().detail("provider " + name + " could not be asked: " + e.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return List.of();
+    }
+}

@@ -1,0 +1,54 @@
+package belt.operations.workspace.file;
+
+import belt.client.JsonObject;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// An application as one or several compose files describe it: merged, with variables filled in, all in the long form and every path
+/// absolute.
+///
+/// @param content the sections that the files have, `services` first
+/// @param places where services, entries of sections, and the names that services use stand: `web`, `/networks/back`, `web/networks/back`
+/// @param notices messages for the operator, a line each
+public record Compose(JsonObject content, Map<String, String> places, List<String> notices) {
+    public Compose {
+        places = Map.copyOf(places);
+        notices = List.copyOf(notices);
+    }
+
+    /// The name that the files give the application; empty if they give none.
+    public String name() {
+        return content.text("name");
+    }
+
+    /// The entries of a section by name, in the files' order.
+    ///
+    /// @param name `services`, `networks`, `volumes`, `secrets` or `configs`
+    public Map<String, JsonObject> section(String name) {
+        var entries = new LinkedHashMap<String, JsonObject>();
+        content.object(name)
+                .members()
+                .forEach((key, value) ->
+                        entries.put(
+                                key,
+                                value instanceof Map<?, ?> map
+                                        ? JsonObject.of(map)
+                                        : JsonObject.empty()));
+        return entries;
+    }
+
+    /// Where an entry of another section stands.
+    public String place(String section, String name) {
+        return places.getOrDefault(path(section, name), name);
+    }
+
+    public static String path(String section, String name) {
+        return "/" + section + "/" + name; // no service's name begins so
+    }
+
+    /// Where a service stands, `compose.yaml:3:5`.
+    public String place(String service) {
+        return places.getOrDefault(service, service);
+    }
+}

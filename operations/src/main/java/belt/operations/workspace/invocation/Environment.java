@@ -1,0 +1,79 @@
+package belt.operations.workspace.invocation;
+
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// What an operation needs from the computer that it runs on. Operations read no environment, clock or system property
+/// themselves.
+///
+/// @param env the environment
+/// @param directory the working directory, absolute
+/// @param home where belt is installed: the clone, or the unpacked distribution
+/// @param clock the time
+/// @param in standard input, for files named `-`
+/// @param terminal for programs that ask by themselves
+public record Environment(
+        Map<String, String> env,
+        Path directory,
+        Path home,
+        InstantSource clock,
+        InputStream in,
+        Terminal terminal) {
+
+    /// The operator's terminal.
+    public interface Terminal {
+        /// Whether the operator can be asked there.
+        boolean interactive();
+
+        /// Takes the terminal for a program that inherits it: nothing else is written there until it is given back.
+        ///
+        /// @throws InterruptedException if the caller was interrupted while another thread held it
+        Turn take() throws InterruptedException;
+    }
+
+    /// The terminal, held.
+    public interface Turn extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /// An environment variable; empty if it is unset or empty.
+    public Optional<String> variable(String name) {
+        return Optional.ofNullable(env.get(name)).filter(value -> !value.isEmpty());
+    }
+
+    /// The same with another value of a variable.
+    public Environment with(String name, String value) {
+        var changed = new HashMap<>(env);
+        changed.put(name, value);
+        return new Environment(Map.copyOf(changed), directory, home, clock, in, terminal);
+    }
+
+    /// The operator's home directory.
+    public Path userHome() {
+        return Path.of(variable("HOME").orElse("/"));
+    }
+
+    /// A folder for belt under an XDG base directory.
+    ///
+    /// @param variable `XDG_STATE_HOME`, `XDG_CONFIG_HOME` or `XDG_CACHE_HOME`
+    /// @param fallback where that is under the home directory when the variable is unset
+    public Path xdg(String variable, String fallback) {
+        return variable(variable)
+                .map(Path::of)
+                .filter(Path::isAbsolute)
+                .orElseGet(() -> userHome().resolve(fallback))
+                .resolve("belt");
+    }
+
+    /// Reads a path that the operator wrote: relative to the working directory, `~/` allowed.
+    public Path path(String text) {
+        return text.startsWith("~/")
+                ? userHome().resolve(text.substring(2))
+                : directory.resolve(text).normalize();
+    }
+}

@@ -1,0 +1,30 @@
+package belt.operations.workspace.invocation;
+
+import belt.core.BeltException;
+
+/// How many nodes may fail before no more are begun: a number, or a part of all nodes that are worked on.
+///
+/// @param amount a number, or percent
+/// @param percent whether it is percent
+public record FailLimit(int amount, boolean percent) {
+    private static final int ALL = 100;
+
+    /// Reads `3` or `5%`.
+    ///
+    /// @throws BeltException.InvalidInput for anything else
+    public static FailLimit parse(String text) {
+        boolean percent = text.endsWith("%");
+        String digits = percent ? text.substring(0, text.length() - 1) : text;
+        if (!digits.matches("\\d{1,6}") || percent && Integer.parseInt(digits) > ALL) {
+            throw new BeltException.InvalidInput(
+                    RequestProblem.BAD_VALUE,
+                    "'" + text + "' is no number of nodes, as 3 or 5% are");
+        }
+        return new FailLimit(Integer.parseInt(digits), percent);
+    }
+
+    /// How many that is, rounded down.
+    public int of(int nodes) {
+        return percent ? (int) ((long) nodes * amount / ALL) : amount;
+    }
+}

@@ -1,0 +1,32 @@
+package belt.operations.workspace.invocation;
+
+/// Where an operation's messages go. Results are no messages: operations return them.
+public interface Reporter {
+    /// Prints nothing.
+    Reporter SILENT =
+            new Reporter() {
+                @Override
+                public void say(String text) {}
+
+                @Override
+                public void warn(String text) {}
+
+                @Override
+                public void warnOnce(String text) {}
+
+                @Override
+                public void detail(String text) {}
+            };
+
+    /// Prints a message, unless the operator wants silence.
+    void say(String text);
+
+    /// Prints a warning, even if the operator wants silence.
+    void warn(String text);
+
+    /// The same, once a run.
+    void warnOnce(String text);
+
+    /// Prints a detail for troubleshooting.
+    void detail(String text);
+}

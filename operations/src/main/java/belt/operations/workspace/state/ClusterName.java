@@ -1,0 +1,23 @@
+package belt.operations.workspace.state;
+
+import belt.core.BeltException;
+
+/// What a cluster may be called: its name is a folder and part of host names, bridges and tags.
+final class ClusterName {
+    private static final int MAX_LENGTH = 40;
+
+    private ClusterName() {}
+
+    /// @return the name
+    static String check(String name) {
+        if (name.length() > MAX_LENGTH
+                || !name.matches("[A-Za-z][A-Za-z0-9_-]*")
+                || name.equals("active")) {
+            throw new BeltException.InvalidInput(
+                            StateProblem.BAD_CLUSTER_NAME,
+                            "'" + name + "' cannot be a cluster's name")
+                    .withDetail("letters, digits and hyphens, beginning with a letter, at most 40");
+        }
+        return name;
+    }
+}

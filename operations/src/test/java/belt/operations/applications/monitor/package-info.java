@@ -1,0 +1,4 @@
+@NullMarked
+package belt.operations.applications.monitor;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,228 @@
+package belt.operations.applications.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import belt.client.ClaimSummary;
+import belt.client.JsonObject;
+import belt.client.NodeSummary;
+import belt.operations.applications.compose.ComposeReader;
+import belt.operations.applications.compose.SilentEnvironment;
+import belt.operations.applications.relocation.PlannedNode;
+import belt.operations.applications.relocation.ServiceVolumes;
+import belt.operations.workspace.invocation.Environment;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClaimPlanTest {
+    private static final List<PlannedNode> NODES =
+            List.of(
+                    new PlannedNode("n1", true, Map.of(), null, 0),
+                    new PlannedNode("n2", false, Map.of(), null, 0));
+    private static final VolumeState NEW = VolumeState.EMPTY.withJoining(NODES);
+
+    @TempDir private Path folder;
+
+    private StackSpec wanted(String text) {
+        Environment io = SilentEnvironment.of(folder, Map.of(), text);
+        return StackSpec.of("shop", ComposeReader.read(List.of("-"), folder, io), io);
+    }
+
+    private StackSpec stack(String services, String volume) {
+        return wanted(
+                "services: {%s}\nvolumes: {data: {%s}}"
+                        .formatted(
+                                services.replace("DATA", "image: x, volumes: ['data:/data']"),
+                                volume));
+    }
+
+    private ClaimPlan plan(String services, String volume, VolumeState state) {
+        return ClaimPlan.of(stack(services, volume), state, StackPlan.Leftovers.KEEP);
+    }
+
+    private static VolumeState running(Map<String, JsonObject> specs, String... copies) {
+        return new VolumeState(
+                NODES,
+                specs.values().stream().map(ServiceVolumes::new).toList(),
+                Map.of(),
+                Map.of("shop_data", Set.of(copies)),
+                Set.of());
+    }
+
+    private static List<String> claimed(ClaimPlan plan) {
+        return plan.specs().values().stream()
+                .flatMap(spec -> new ServiceVolumes(spec).listed().stream())
+                .distinct()
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    true  | a: {DATA}                                           | ""
+                    true  | a: {DATA, deploy: {replicas: 0}}                    | driver: local
+                    true  | a: {DATA, deploy: {mode: replicated-job}}           | ""
+                    true  | a: {DATA, deploy: {replicas: 3}}, b: {DATA}         | ""
+                    true  | a: {DATA, deploy: {replicas: 3}}                    | name: 'd{{ .Task.Slot }}'
+                    false | a: {DATA, deploy: {replicas: 3}}                    | ""
+                    false | a: {DATA, x-belt: {autoscale: {max: 3, cpus: 0.5}}} | ""
+                    false | a: {DATA, deploy: {mode: global}}                   | ""
+                    false | a: {DATA, deploy: {mode: global}}, b: {DATA}        | ""
+                    false | a: {image: x, volumes: ['data:/data:ro', /tmp]}     | ""
+                    false | a: {DATA}                                           | x-belt: {claim: false}
+                    false | a: {DATA}                                           | name: '{{.Service.Name}}', x-belt: {claim: false}
+                    false | a: {DATA}                                           | name: 'd{{.Node.ID}}'
+                    false | a: {DATA}                                           | driver: rexray
+                    false | a: {DATA}                                           | driver_opts: {type: nfs}
+                    false | a: {DATA}                                           | driver_opts: {type: tmpfs}
+                    false | a: {DATA}                                           | external: true
+                    false | a: {DATA, deploy: {replicas: 2, placement: {max_replicas_per_node: 1}}}, b: {DATA} | ""
+                    """)
+    void claimsOnlyDataVolumes(boolean expected, String services, String volume) {
+        assertThat(claimed(plan(services, volume, NEW))).hasSize(expected ? 1 : 0);
+    }
+
+    @Test
+    void aNewStackClaimsLaterVolumesAndKeepsClaimsWhenItScales() {
+        ClaimPlan second =
+                plan(
+                        "a: {image: x}, b: {DATA}",
+                        "",
+                        running(plan("a: {image: x}", "", NEW).specs()));
+        assertThat(claimed(second)).containsExactly("shop_data");
+        assertThat(
+                        claimed(
+                                plan(
+                                        "b: {DATA, deploy: {replicas: 3}}",
+                                        "x-belt: {overlap: true}",
+                                        running(second.specs()))))
+                .containsExactly("shop_data");
+        assertThatThrownBy(
+                        () -> plan("b: {DATA, deploy: {replicas: 3}}", "", running(second.specs())))
+                .hasMessageContaining("several replicas of shop_b");
+    }
+
+    @Test
+    void aRenamedVolumeIsAnnounced() {
+        assertThat(
+                        plan(
+                                        "a: {DATA}",
+                                        "name: other",
+                                        running(plan("a: {DATA}", "", NEW).specs()))
+                                .notices())
+                .anyMatch(text -> text.contains("volume other replaces shop_data"));
+    }
+
+    @Test
+    void anExistingStackIsLeftAsItIsWithANotice() {
+        Map<String, JsonObject> old = stack("a: {DATA}", "").services();
+        ClaimPlan plan = plan("a: {DATA}", "", running(old));
+        assertThat(plan.specs()).isEqualTo(old);
+        assertThat(plan.notices())
+                .singleElement()
+                .asString()
+                .contains("shop_data", "x-belt: {claim: true}");
+        assertThat(plan("a: {DATA}", "x-belt: {claim: false}", running(old)).notices()).isEmpty();
+    }
+
+    @Test
+    void anOldManagerGetsNoClaims() {
+        var old =
+                new NodeSummary(
+                        "id",
+                        1,
+                        "n1",
+                        "manager",
+                        "active",
+                        "ready",
+                        "",
+                        "",
+                        new NodeSummary.Standing(true, "reachable"),
+                        JsonObject.empty());
+        assertThat(
+                        plan(
+                                        "a: {DATA}",
+                                        "",
+                                        VolumeState.EMPTY.withJoining(List.of(PlannedNode.of(old))))
+                                .specs())
+                .isEqualTo(stack("a: {DATA}", "").services());
+    }
+
+    @Test
+    void severalCopiesBlockANewStackButNotACacheThatScalesDown() {
+        assertThatThrownBy(() -> plan("a: {DATA}", "", running(Map.of(), "n1", "n2")))
+                .hasMessageContaining("copies on n1, n2");
+        assertThat(
+                        claimed(
+                                plan(
+                                        "a: {DATA}",
+                                        "",
+                                        running(
+                                                plan("a: {DATA, deploy: {replicas: 2}}", "", NEW)
+                                                        .specs(),
+                                                "n1",
+                                                "n2"))))
+                .isEmpty();
+    }
+
+    @Test
+    void constraintsMustAllowTheOnlyCopy() {
+        assertThatThrownBy(() ->
+                        plan(
+                                "a: {DATA, deploy: {placement: {constraints: [node.hostname==n2]}}}",
+                                "",
+                                running(Map.of(), "n1")))
+                .hasMessageContaining("has its data on n1");
+    }
+
+    @Test
+    void aRenamedServiceNeedsPrune() {
+        VolumeState state = running(plan("a: {DATA}", "", NEW).specs());
+        assertThatThrownBy(() -> plan("b: {DATA}", "", state))
+                .hasMessageContaining("together with shop_a");
+        assertThat(claimed(ClaimPlan.of(stack("b: {DATA}", ""), state, StackPlan.Leftovers.PRUNE)))
+                .containsExactly("shop_data");
+    }
+
+    @Test
+    void startFirstNeedsOverlap() {
+        String service = "a: {DATA, deploy: {update_config: {order: start-first}}}";
+        var order = new StackStep.StopFirst("shop_a", "shop_data");
+        assertThat(plan(service, "", NEW).steps()).contains(order);
+        assertThat(plan(service, "x-belt: {overlap: true}", NEW).steps()).doesNotContain(order);
+    }
+
+    @Test
+    void aSharedVolumeCannotJoinSlotsOnDifferentNodes() {
+        var state =
+                new VolumeState(
+                        NODES,
+                        List.of(),
+                        Map.of(
+                                "d1",
+                                new ClaimSummary("d1", 1, "n1", "n1", false, null, false),
+                                "d2",
+                                new ClaimSummary("d2", 1, "n2", "n2", false, null, false)),
+                        Map.of(),
+                        Set.of());
+        StackSpec stack =
+                wanted(
+                        """
+                        services:
+                          a: {image: x, volumes: ['data:/data', 'dumps:/dumps'], deploy: {replicas: 2}}
+                          b: {image: x, volumes: ['dumps:/dumps']}
+                        volumes: {data: {name: 'd{{.Task.Slot}}'}, dumps: {}}
+                        """);
+        assertThatThrownBy(() -> ClaimPlan.of(stack, state, StackPlan.Leftovers.KEEP))
+                .hasMessageContainingAll("d1 is on n1", "d2 is on n2");
+    }
+}

@@ -1,0 +1,91 @@
+package belt.operations.applications.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import belt.core.BeltException;
+import belt.core.Secret;
+import belt.operations.applications.compose.ComposeReader;
+import belt.operations.applications.compose.SilentEnvironment;
+import belt.operations.workspace.invocation.Environment;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RegistryLoginsTest {
+    private static final String FILE =
+            "services: {a: {image: 'one.example/a'}, b: {image: 'two.example:5000/b:1'}, c: {image: c}}";
+
+    @TempDir private Path folder;
+
+    /// What nodes would log in with, by image.
+    private Map<String, String> logins(String config) throws IOException, InterruptedException {
+        Files.writeString(folder.resolve("config.json"), config);
+        Environment io =
+                SilentEnvironment.of(
+                        folder,
+                        Map.of("DOCKER_CONFIG", folder.toString(), "PATH", folder + ":/bin"),
+                        FILE);
+        StackSpec spec = StackSpec.of("st", ComposeReader.read(List.of("-"), folder, io), io);
+        var logins = new TreeMap<String, String>();
+        RegistryLogins.of(io, spec).forEach((image, login) -> logins.put(image, text(login)));
+        return logins;
+    }
+
+    private static String text(Secret login) {
+        return new String(Base64.getUrlDecoder().decode(login.reveal()), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void theyStandInDockersConfiguration() throws Exception {
+        String auth =
+                Base64.getEncoder().encodeToString("ada:se:cret".getBytes(StandardCharsets.UTF_8));
+        assertThat(
+                        logins(
+                                "{\"auths\":{\"one.example\":{\"auth\":\"%s\"},\"https://index.docker.io/v1/\":{\"auth\":\"%s\"}}}"
+                                        .formatted(auth, auth)))
+                .containsEntry(
+                        "one.example/a:latest",
+                        "{\"username\":\"ada\",\"password\":\"se:cret\",\"serveraddress\":\"one.example\"}")
+                .containsEntry("two.example:5000/b:1", "{}")
+                .hasEntrySatisfying(
+                        "c:latest",
+                        text -> assertThat(text).contains("https://index.docker.io/v1/"));
+    }
+
+    @Test
+    void orAProgramKeepsThem() throws Exception {
+        Path program = folder.resolve("docker-credential-safe");
+        Files.writeString(
+                program,
+                """
+                #!/bin/sh
+                read -r registry
+                [ "$registry" = one.example ] || exit 1
+                echo '{"Username":"<token>","Secret":"t0ken"}'
+                """);
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+        assertThat(logins("{\"credsStore\":\"safe\"}"))
+                .containsEntry(
+                        "one.example/a:latest",
+                        "{\"identitytoken\":\"t0ken\",\"username\":\"\",\"serveraddress\":\"one.example\"}")
+                .containsEntry("c:latest", "{}");
+        assertThatThrownBy(() -> logins("{\"credsStore\":\"gone\"}"))
+                .isInstanceOf(BeltException.MissingCredentials.class)
+                .hasMessageContaining("docker-credential-gone");
+    }
+
+    @Test
+    void aBrokenConfigurationIsNotRepeated() {
+        assertThatThrownBy(() -> logins("{\"auths\": se:cret"))
+                .isInstanceOf(BeltException.MissingCredentials.class)
+                .hasMessageNotContaining("cret");
+    }
+}

@@ -1,0 +1,66 @@
+package belt.operations.applications.stack;
+
+import belt.client.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The requests that create a stack, in a form that can be compared.
+public final class Requests {
+    /// Members that only the cluster's answer brings.
+    private static final Set<String> ANSWERED = Set.of("SecretID", "ConfigID", "CheckDuplicate");
+
+    /// Below these the names are the operator's, and an empty text is a value.
+    private static final Set<String> OPERATORS =
+            Set.of("Labels", "Options", "Sysctls", "DriverOpts");
+
+    private Requests() {}
+
+    /// As {@link DockerRecorder#made}.
+    public static Map<String, JsonObject> of(StackSpec stack) {
+        var all = new TreeMap<String, JsonObject>();
+        stack.networks().forEach((name, body) -> all.put("networks " + name, body));
+        stack.files()
+                .forEach((kind, files) ->
+                        files.forEach((name, spec) -> all.put(kind.word() + "s " + name, spec)));
+        stack.services().forEach((name, spec) -> all.put("services " + name, spec));
+        return all;
+    }
+
+    /// Path → value, without members that say nothing.
+    public static Map<String, String> values(Map<String, JsonObject> requests) {
+        var values = new TreeMap<String, String>();
+        requests.forEach((name, body) -> add(name, body.members(), false, values));
+        return values;
+    }
+
+    private static void add(
+            String path, @Nullable Object value, boolean empty, Map<String, String> values) {
+        String name = path.substring(path.lastIndexOf('.') + 1);
+        if (value instanceof Map<?, ?> map) {
+            map.forEach(
+                    (key, each) -> add(path + "." + key, each, OPERATORS.contains(name), values));
+            if (name.matches("Global(Job)?|ReplicatedJob")) {
+                values.put(path, "");
+            }
+        } else if (value instanceof List<?> list) {
+            for (int i = 0; i < list.size(); i++) {
+                add(path + "[" + i + "]", list.get(i), true, values);
+            }
+        } else if (value != null && !ANSWERED.contains(name)) {
+            String text =
+                    value instanceof Double number && number == Math.rint(number)
+                            ? Long.toString(number.longValue())
+                            : value.toString();
+            boolean meant = empty || Set.of("Replicas", "Init", "StopGracePeriod").contains(name);
+            if (meant
+                    || !(value.equals("")
+                            || value.equals(false)
+                            || value instanceof Number && text.equals("0"))) {
+                values.put(path, text);
+            }
+        }
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package belt.operations.dashboard;
-
-import org.jspecify.annotations.NullMarked;

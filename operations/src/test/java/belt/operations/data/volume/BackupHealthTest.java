@@ -1,0 +1,92 @@
+package belt.operations.data.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.client.BackupSummary;
+import belt.client.JsonObject;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.model.VolumeIdentity;
+import belt.model.backup.BackupSettings;
+import belt.model.schedule.Schedule;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class BackupHealthTest {
+    private static final Instant GOOD = Instant.parse("2030-01-02T03:00:10Z");
+    private static final VolumeIdentity IDENTITY = VolumeIdentity.create();
+
+    private static BackupHealth health(
+            VolumeIdentity identity, int hoursLater, String state, String error) {
+        var service =
+                new ServiceSummary(
+                        "s",
+                        1,
+                        "data-backup",
+                        "replicated-job",
+                        "",
+                        0,
+                        0,
+                        List.of(),
+                        JsonObject.empty().put("0 3 * * *", "Spec", "Labels", Schedule.CRON));
+        var job =
+                new BackupJob(
+                        service,
+                        new BackupSettings(
+                                "data",
+                                "/backups",
+                                0,
+                                "db",
+                                "",
+                                Duration.ZERO,
+                                Duration.ZERO,
+                                Duration.ZERO));
+        Instant now = GOOD.plus(Duration.ofHours(hoursLater));
+        return BackupHealth.of(
+                job,
+                identity,
+                Optional.of(
+                        new BackupSummary(
+                                "data",
+                                "/backups",
+                                "4bba301e00",
+                                IDENTITY.id(),
+                                Optional.of(GOOD),
+                                "",
+                                Optional.empty(),
+                                false,
+                                "")),
+                List.of(
+                        new TaskSummary(
+                                "t",
+                                "s",
+                                0,
+                                "n",
+                                "",
+                                "complete",
+                                new TaskSummary.State(state, now, "", error),
+                                JsonObject.empty())),
+                now);
+    }
+
+    @Test
+    void reportsHungPendingAndFailedRunsBesideTheLastGoodOne() {
+        assertThat(health(IDENTITY, 24, "running", "").problem()).isEmpty();
+        assertThat(health(IDENTITY, 26, "running", "").problem())
+                .endsWith("due at 2030-01-03T03:00:00Z is still running");
+        assertThat(health(IDENTITY, 26, "complete", "").text()).isEqualTo(GOOD + " (overdue)");
+        assertThat(health(IDENTITY, 24, "pending", "no suitable node").problem())
+                .endsWith("cannot start: no suitable node");
+        assertThat(health(IDENTITY, 24, "failed", "wrong password").data())
+                .containsEntry("state", "failed")
+                .containsEntry("snapshot", "4bba301e");
+    }
+
+    @Test
+    void theBackupOfReplacedDataDoesNotCount() {
+        assertThat(health(VolumeIdentity.create(), 1, "complete", "").text()).isEqualTo("never");
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package belt.operations.diagnosis.dashboard;
+
+import org.jspecify.annotations.NullMarked;

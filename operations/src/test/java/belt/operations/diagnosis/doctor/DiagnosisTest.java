@@ -1,0 +1,419 @@
+package belt.operations.diagnosis.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import belt.client.JsonObject;
+import belt.client.NetworkFacts.Address;
+import belt.client.NetworkFacts.Difference;
+import belt.client.NetworkFacts.Overlap;
+import belt.client.NetworkFacts.Usage;
+import belt.client.NodeSummary;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+
+/// Each fault leads to its cause and to no other.
+class DiagnosisTest {
+    /// @param evidence a part of it
+    private record Case(
+            String fault,
+            Cause cause,
+            String evidence,
+            Consumer<Answers> inject,
+            List<String> nodes) {
+        Case(String fault, Cause cause, String evidence, Consumer<Answers> inject) {
+            this(fault, cause, evidence, inject, List.of("node3"));
+        }
+    }
+
+    private static void differs(Answers answers, String kind, String what) {
+        answers.node(3).differences.add(new Difference(kind, "overlay network shop", what));
+    }
+
+    /// Another program has the port: nothing arrives, and nothing can be sent.
+    private static void cut(Answers answers, String tunnel) {
+        answers.noFramesTo(3).noFramesFrom(3).node(3).tunnel = tunnel;
+        differs(answers, "refused", "the network cannot be made");
+    }
+
+    private static final List<Case> CASES =
+            List.of(
+                    new Case(
+                            "4789/udp is dropped on the way in",
+                            Cause.DATA_PORT_CLOSED,
+                            "node1, node2, node4 → node3: VXLAN frames to 4789/udp are lost, other",
+                            answers -> answers.noFramesTo(3)),
+                    new Case(
+                            "4789/udp is dropped on the way out",
+                            Cause.DATA_PORT_CLOSED,
+                            "node3 → node1, node2, node4: VXLAN frames",
+                            answers -> answers.noFramesFrom(3)),
+                    new Case(
+                            "4789/udp is dropped both ways",
+                            Cause.DATA_PORT_CLOSED,
+                            "node3 ↔ node1, node2, node4: VXLAN frames",
+                            answers -> answers.noFramesTo(3).noFramesFrom(3)),
+                    new Case(
+                            "4789/udp is dropped between two nodes",
+                            Cause.DATA_PORT_CLOSED,
+                            "node1 → node3: VXLAN frames",
+                            answers -> answers.frames(1, 3, 0)),
+                    new Case(
+                            "51821/udp is dropped between two sites",
+                            Cause.SITE_UNREACHABLE,
+                            "node3 ↔ node1, node2, node4: WireGuard on 51821/udp has no answer",
+                            answers -> answers.cutOffSiteOf(3)),
+                    new Case(
+                            "a beltd from before sites",
+                            Cause.NODE_OUTDATED,
+                            "node3 reaches no node of another site",
+                            answers -> {
+                                answers.node(3).knowsSites = false;
+                                answers.node(4).site = "cloud";
+                            }),
+                    new Case(
+                            "51820/udp is dropped",
+                            Cause.ENCRYPTED_PORT_CLOSED,
+                            "node3 ↔ node1, node2, node4: WireGuard on 51820/udp has no answer",
+                            answers -> answers.noWireGuardOf(3)),
+                    new Case(
+                            "the engine hangs",
+                            Cause.ENGINE_SILENT,
+                            "node3: no answer for 15s",
+                            answers -> answers.node(3).engineProblem = "no answer for 15s"),
+                    new Case(
+                            "a full disk",
+                            Cause.DISK_FULL,
+                            "node3 has 1 MiB free for /var/lib/belt",
+                            answers -> answers.node(3).freeBytes = 1 << 20),
+                    new Case(
+                            "2378/tcp is closed",
+                            Cause.RAFT_PORT_CLOSED,
+                            "no leader is known to node3, but to other managers",
+                            answers ->
+                                    answers.managers = new ManagerCauses(List.of("node3"), 3, 3)),
+                    new Case(
+                            "the other managers are gone",
+                            Cause.NO_QUORUM,
+                            "no leader is known to node3; 2 of the 3 managers",
+                            answers ->
+                                    answers.managers = new ManagerCauses(List.of("node3"), 1, 3)),
+                    new Case(
+                            "a full disk stops a manager's log",
+                            Cause.DISK_FULL,
+                            "node3 has 0 MiB free",
+                            answers -> {
+                                answers.node(3).freeBytes = 0;
+                                answers.managers = new ManagerCauses(List.of("node3"), 3, 3);
+                            }),
+                    new Case(
+                            "a network card fills in wrong checksums",
+                            Cause.CHECKSUMS_WRONG,
+                            "node3 → node1, node2, node4: pings arrive through the tunnel",
+                            answers -> answers.onlyPingsFrom(3)),
+                    new Case(
+                            "another program has 4789/udp",
+                            Cause.DATA_PORT_TAKEN,
+                            "socat (pid 7) has 4789/udp on node3",
+                            answers -> {
+                                cut(answers, "port-taken");
+                                answers.node(3).holder = "socat (pid 7)";
+                            }),
+                    new Case(
+                            "7946 is closed",
+                            Cause.PROBE_PORT_CLOSED,
+                            "node1, node2, node4 → node3: 7946/udp is closed",
+                            answers -> answers.noProbesTo(3)),
+                    new Case(
+                            "2377 is closed",
+                            Cause.MANAGER_PORT_CLOSED,
+                            "node2, node3, node4 → node1: no connection to 10.77.1.1:2377",
+                            answers ->
+                                    List.of(2, 3, 4)
+                                            .forEach(each ->
+                                                    answers.node(each).reachesManager = false),
+                            List.of("node1")),
+                    new Case(
+                            "all is dropped on the way in",
+                            Cause.UNREACHABLE,
+                            "node1, node2, node4 → node3: nothing arrives",
+                            answers -> answers.noFramesTo(3).noProbesTo(3).noConnectionsFrom(3)),
+                    new Case(
+                            "a hop passes 1400 bytes",
+                            Cause.LARGE_PACKETS_LOST,
+                            "node3 ↔ node4: packets of 1400 bytes arrive, those of 1500 are lost",
+                            answers -> answers.frames(3, 4, 1400).frames(4, 3, 1400)),
+                    new Case(
+                            "an interface has a smaller MTU",
+                            Cause.LARGE_PACKETS_LOST,
+                            "eth0 of node3 has an MTU of 1400, the networks need 1500",
+                            answers -> {
+                                Answers.Of node = answers.node(3);
+                                node.addresses.set(0, new Address("eth0", "10.77.1.3/16", 1400));
+                                answers.frames(3, 1, 1400).frames(3, 2, 1400).frames(3, 4, 1400);
+                            }),
+                    new Case(
+                            "the advertised address belongs to another node",
+                            Cause.ADDRESS_MISSING,
+                            "advertises 10.77.1.2, which node2 has; it has 10.77.1.3 on eth0",
+                            answers -> {
+                                answers.node(3).dataPath = "10.77.1.2";
+                                answers.noFramesFrom(3).noFramesTo(3).noProbesTo(3);
+                            }),
+                    new Case(
+                            "the wrong one of two interfaces is advertised",
+                            Cause.WRONG_INTERFACE,
+                            "advertises 192.168.9.3/24 on eth1; the others are on the network of eth0",
+                            answers -> {
+                                answers.node(3)
+                                        .addresses
+                                        .add(new Address("eth1", "192.168.9.3/24", 1500));
+                                answers.node(3).dataPath = "192.168.9.3";
+                                answers.noFramesFrom(3).noFramesTo(3).noProbesTo(3);
+                            }),
+                    new Case(
+                            "the kernel has no VXLAN",
+                            Cause.NO_VXLAN,
+                            "node3 says: Unknown device type.",
+                            answers -> {
+                                cut(answers, "unsupported");
+                                answers.node(3).error = "Unknown device type.";
+                            }),
+                    new Case(
+                            "the kernel refuses the tunnel",
+                            Cause.TUNNEL_REFUSED,
+                            "node3 says: Cannot allocate memory",
+                            answers -> {
+                                cut(answers, "failed");
+                                answers.node(3).error = "Cannot allocate memory";
+                            }),
+                    new Case(
+                            "conntrack is full",
+                            Cause.CONNECTIONS_FULL,
+                            "node3 has 65536 entries of 65536",
+                            answers -> {
+                                answers.node(3).connections = new Usage(65_536, 65_536, 0);
+                                answers.noFramesTo(3).noProbesTo(3);
+                            }),
+                    new Case(
+                            "the neighbour table is full",
+                            Cause.NEIGHBOURS_FULL,
+                            "node3 has 1024 entries of 1024",
+                            answers -> {
+                                answers.node(3).neighbours = new Usage(1024, 1024, 7);
+                                answers.noFramesFrom(3);
+                            }),
+                    new Case(
+                            "ip_forward is off",
+                            Cause.SETTING_CHANGED,
+                            "net.ipv4.ip_forward is 0, not 1",
+                            answers ->
+                                    differs(answers, "setting", "net.ipv4.ip_forward is 0, not 1")),
+                    new Case(
+                            "a link is down",
+                            Cause.LINK_CHANGED,
+                            "down",
+                            answers -> differs(answers, "link", "its bridge is down")),
+                    new Case(
+                            "the nft table was flushed",
+                            Cause.RULE_CHANGED,
+                            "12 entries",
+                            answers ->
+                                    differs(answers, "rule", "12 entries, such as chain ip pre")),
+                    new Case(
+                            "FORWARD has the policy DROP and no rule of belt",
+                            Cause.FORWARD_DROPPED,
+                            "the policy is DROP",
+                            answers -> differs(answers, "forward", "and the policy is DROP")),
+                    new Case(
+                            "a rule of the administrator drops all",
+                            Cause.FORWARD_BLOCKED,
+                            "comes before belt's rules",
+                            answers -> differs(answers, "blocked", "comes before belt's rules")),
+                    new Case(
+                            "a forwarding entry is stale",
+                            Cause.ENTRY_CHANGED,
+                            "forwarding 02:42:0a:32:00:15",
+                            answers -> differs(answers, "entry", "forwarding 02:42:0a:32:00:15")),
+                    new Case(
+                            "the kernel refuses a network",
+                            Cause.KERNEL_REFUSES,
+                            "File exists",
+                            answers -> differs(answers, "refused", "File exists")),
+                    new Case(
+                            "a subnet overlaps with a route",
+                            Cause.SUBNET_OVERLAP,
+                            "network shop has 10.0.1.0/24, but node3 reaches 10.0.0.0/16",
+                            answers ->
+                                    answers.node(3)
+                                            .overlaps
+                                            .add(
+                                                    new Overlap(
+                                                            "shop", "10.0.1.0/24", "10.0.0.0/16"))),
+                    new Case(
+                            "a clock is wrong",
+                            Cause.CLOCK_OFF,
+                            "node3 is 3600 s behind the others",
+                            answers -> answers.node(3).ahead = Duration.ofHours(-1)),
+                    new Case(
+                            "a machine is a copy of another one",
+                            Cause.SAME_IDENTITY,
+                            "node2 is node id2",
+                            answers -> {
+                                answers.node(3).id = "id2";
+                                answers.node(3).dataPath = "10.77.1.2";
+                                answers.noFramesTo(3).noProbesTo(3);
+                            },
+                            List.of("node2", "node3")));
+
+    @TestFactory
+    Stream<DynamicTest> aFaultLeadsToItsCauseAndToNoOther() {
+        return CASES.stream()
+                .map(each ->
+                        DynamicTest.dynamicTest(
+                                each.fault(),
+                                () -> {
+                                    var answers = new Answers(4);
+                                    each.inject().accept(answers);
+                                    List<Finding> findings = answers.diagnosis().findings();
+                                    assertThat(findings)
+                                            .extracting(Finding::cause)
+                                            .containsExactly(each.cause());
+                                    Finding finding = findings.getFirst();
+                                    assertThat(finding.nodes()).isEqualTo(each.nodes());
+                                    assertThat(String.join("\n", finding.evidence()))
+                                            .contains(each.evidence());
+                                    assertThat(finding.command())
+                                            .startsWith("belt ")
+                                            .doesNotContain("NODE", "SIZE", "DEVICE");
+                                }));
+    }
+
+    /// The other causes say that a node could not be examined, are about one service ({@link PacketWayTest}), or
+    /// about lost packets ({@link WayCausesTest}).
+    @Test
+    void everyCauseHasItsCase() {
+        Set<Cause> tested = EnumSet.noneOf(Cause.class);
+        CASES.forEach(each -> tested.add(each.cause()));
+        assertThat(EnumSet.range(Cause.NODE_SILENT, Cause.CLOCK_OFF))
+                .filteredOn(each -> !tested.contains(each))
+                .containsExactly(
+                        Cause.NODE_SILENT,
+                        Cause.NODE_LOCKED,
+                        Cause.NODE_FAILED,
+                        Cause.NO_NETWORKS,
+                        Cause.PACKETS_LOST,
+                        Cause.ENGINE_RULES_MISSING,
+                        Cause.PUBLISHED_PORT_CLOSED,
+                        Cause.NO_WAY_OUT,
+                        Cause.VIRTUAL_ADDRESS_SILENT,
+                        Cause.NAMES_FAIL);
+    }
+
+    @Test
+    void nothingIsFoundWhereNothingIsWrong() {
+        for (int count : List.of(1, 2, 30)) {
+            assertThat(new Answers(count).diagnosis().healthy()).isTrue();
+        }
+        var answers = new Answers(3);
+        answers.node(2).hearsDatagrams = false; // Docker Swarm has the port
+        answers.node(3).neighbours = new Usage(5000, 1024, 0); // permanent entries
+        answers.node(3).ahead = Duration.ofSeconds(4);
+        assertThat(answers.diagnosis().findings()).isEmpty();
+    }
+
+    @Test
+    void independentCausesAreAllFoundTheFirstToMendFirst() {
+        var answers = new Answers(4);
+        answers.noFramesTo(2).noFramesTo(4).node(3).ahead = Duration.ofMinutes(5);
+        List<Finding> findings = answers.diagnosis().findings();
+        assertThat(findings)
+                .extracting(Finding::cause)
+                .containsExactly(Cause.DATA_PORT_CLOSED, Cause.CLOCK_OFF);
+        assertThat(findings.getFirst().nodes()).containsExactlyInAnyOrder("node2", "node4");
+    }
+
+    @Test
+    void aPathWithoutWireGuardIsNotShownAsOpen() {
+        assertThat(new Answers(3).noWireGuardOf(3).diagnosis().paths())
+                .allSatisfy(path ->
+                        assertThat(path.state())
+                                .isEqualTo(
+                                        path.from().number() == 3 || path.to().number() == 3
+                                                ? Path.State.UNENCRYPTED_ONLY
+                                                : Path.State.OPEN));
+    }
+
+    @Test
+    void everyLockedManagerIsToBeUnlocked() {
+        List<Finding> locked =
+                Stream.of("node1", "node2")
+                        .map(node -> Finding.of(Cause.NODE_LOCKED, List.of(node), "locked"))
+                        .toList();
+        assertThat(Finding.merge(locked, false))
+                .extracting(Finding::command)
+                .containsExactly(
+                        "belt --host node1 docker swarm unlock; belt --host node2 docker swarm unlock");
+    }
+
+    @Test
+    void aManagerIsGoneIfNothingElseExplainsItsSilence() {
+        List<NodeSummary> nodes =
+                List.of(
+                        manager("node1", "reachable"),
+                        manager("node2", "unreachable"),
+                        manager("node3", "unreachable"));
+        assertThat(Finding.merge(ManagerCauses.gone(nodes, Set.of("node2")), false))
+                .extracting(Finding::command)
+                .containsExactly("belt node demote node3");
+    }
+
+    private static NodeSummary manager(String name, String reachability) {
+        return new NodeSummary(
+                "id-" + name,
+                1,
+                name,
+                "manager",
+                "active",
+                "ready",
+                "",
+                "",
+                new NodeSummary.Standing(false, reachability),
+                JsonObject.empty());
+    }
+
+    @Test
+    void aSlowAnswerIsNoWrongClock() {
+        var answers = new Answers(3);
+        answers.node(3).ahead = Duration.ofSeconds(25);
+        answers.node(3).uncertainty = Duration.ofSeconds(26);
+        assertThat(answers.diagnosis().findings()).isEmpty();
+
+        answers.node(3).ahead = Duration.ofSeconds(40);
+        assertThat(answers.diagnosis().findings())
+                .extracting(Finding::cause)
+                .containsExactly(Cause.CLOCK_OFF);
+    }
+
+    @Test
+    void whatANodeMissedThatMayHaveBegunLateProvesNothing() {
+        var answers = new Answers(3).noFramesTo(3).noProbesTo(3);
+        var lags = Map.of("node1", Duration.ofMillis(300), "node3", Duration.ofSeconds(6));
+        var first = new ProbeRound(Duration.ofSeconds(3), lags);
+        assertThat(answers.diagnosis(first.doubts()).findings())
+                .extracting(Finding::cause)
+                .containsExactly(Cause.INCONCLUSIVE);
+
+        var longer = new ProbeRound(first.nextWindow(), lags);
+        assertThat(answers.diagnosis(longer.doubts()).findings())
+                .extracting(Finding::cause)
+                .containsExactly(Cause.UNREACHABLE);
+    }
+}

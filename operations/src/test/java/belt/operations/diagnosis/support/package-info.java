@@ -1,0 +1,4 @@
+@NullMarked
+package belt.operations.diagnosis.support;
+
+import org.jspecify.annotations.NullMarked;

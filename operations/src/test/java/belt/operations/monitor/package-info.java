@@ -1,4 +1,0 @@
-@NullMarked
-package belt.operations.monitor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package belt.operations.plan;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package belt.operations.stack;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package belt.operations.support;
-
-import org.jspecify.annotations.NullMarked;

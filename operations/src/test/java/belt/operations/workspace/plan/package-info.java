@@ -1,0 +1,4 @@
+@NullMarked
+package belt.operations.workspace.plan;
+
+import org.jspecify.annotations.NullMarked;
