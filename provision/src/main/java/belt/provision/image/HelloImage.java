@@ -3,11 +3,14 @@ package belt.provision.image;
 import belt.core.AtomicFile;
 import belt.core.BeltException;
 import belt.core.Sha256;
+import belt.core.tar.TarOutput;
 import belt.provision.problem.ProvisionProblem;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 
 /// The image `hello` of the quickstart: a web server on port 80 whose page names the task and node that answered. It is
 /// built from a static busybox, without a registry and without an engine, and always has the same bytes.
@@ -32,6 +35,8 @@ public final class HelloImage {
             echo "hello from task ${BELT_TASK_NAME:-$(busybox hostname)} on node ${BELT_NODE:-unknown}"
             echo "container $(busybox hostname), asked by ${REMOTE_ADDR:-unknown}"
             """;
+
+    private static final Instant CREATED = Instant.parse("2026-01-01T00:00:00Z");
 
     private HelloImage() {}
 
@@ -68,18 +73,20 @@ public final class HelloImage {
         }
     }
 
-    private static byte[] layer(byte[] busybox) {
-        return new TarWriter()
-                .folder("bin", 0755)
-                .file("bin/busybox", 0755, busybox)
-                .link("bin/sh", "busybox")
-                .file("bin/hello", 0755, START.getBytes(StandardCharsets.UTF_8))
-                .folder("etc", 0755)
-                .folder("tmp", 01777)
-                .folder("www", 0755)
-                .folder("www/cgi-bin", 0755)
-                .file("www/cgi-bin/index.cgi", 0755, PAGE.getBytes(StandardCharsets.UTF_8))
-                .finish();
+    private static byte[] layer(byte[] busybox) throws IOException {
+        var out = new ByteArrayOutputStream();
+        var tar = TarOutput.withOwnerNames(out);
+        tar.folder("bin", 0755, CREATED);
+        tar.file("bin/busybox", 0755, CREATED, busybox);
+        tar.link("bin/sh", "busybox", CREATED);
+        tar.file("bin/hello", 0755, CREATED, START.getBytes(StandardCharsets.UTF_8));
+        tar.folder("etc", 0755, CREATED);
+        tar.folder("tmp", 01777, CREATED);
+        tar.folder("www", 0755, CREATED);
+        tar.folder("www/cgi-bin", 0755, CREATED);
+        tar.file("www/cgi-bin/index.cgi", 0755, CREATED, PAGE.getBytes(StandardCharsets.UTF_8));
+        tar.finish();
+        return out.toByteArray();
     }
 
     private static String config(String architecture, String content) {
@@ -93,17 +100,19 @@ public final class HelloImage {
                 .formatted(architecture, content, content);
     }
 
-    private static byte[] image(byte[] layer, byte[] config) {
+    private static byte[] image(byte[] layer, byte[] config) throws IOException {
         String id = Sha256.ofBytes(config);
         String folder = Sha256.ofBytes(layer);
         String manifest =
                 "[{\"Config\":\"%s.json\",\"RepoTags\":[\"%s\"],\"Layers\":[\"%s/layer.tar\"]}]"
                         .formatted(id, REFERENCE, folder);
-        return new TarWriter()
-                .file(id + ".json", 0644, config)
-                .folder(folder, 0755)
-                .file(folder + "/layer.tar", 0644, layer)
-                .file("manifest.json", 0644, manifest.getBytes(StandardCharsets.UTF_8))
-                .finish();
+        var out = new ByteArrayOutputStream();
+        var tar = TarOutput.withOwnerNames(out);
+        tar.file(id + ".json", 0644, CREATED, config);
+        tar.folder(folder, 0755, CREATED);
+        tar.file(folder + "/layer.tar", 0644, CREATED, layer);
+        tar.file("manifest.json", 0644, CREATED, manifest.getBytes(StandardCharsets.UTF_8));
+        tar.finish();
+        return out.toByteArray();
     }
 }

@@ -4,12 +4,15 @@ import static belt.core.ShellWords.quote;
 
 import belt.core.BeltException;
 import belt.core.Sha256;
-import belt.provision.image.TarWriter;
+import belt.core.tar.TarEntry;
+import belt.core.tar.TarInput;
+import belt.core.tar.TarOutput;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
 import belt.provision.system.NodePaths;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,6 +20,7 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.zip.Deflater;
@@ -47,7 +52,7 @@ public final class BundleUpdates implements AutoCloseable {
     private final Map<String, NodeBundle> archives = new ConcurrentHashMap<>();
     private final JarDeltas jars = new JarDeltas();
 
-    private record Part(TarEntries.Entry entry, String sha256) {}
+    private record Part(TarEntry entry, String sha256) {}
 
     /// @param archive the files that a machine lacks
     /// @param copies a line for each other file: time, mode, path below `/opt/belt`, path in the bundle. A
@@ -118,7 +123,7 @@ public final class BundleUpdates implements AutoCloseable {
         leaveCacheOut(missing);
 
         var whole = new HashSet<String>();
-        var added = new TarWriter();
+        var added = new TreeMap<String, byte[]>();
         var key = new StringBuilder(step.bundle().sha256());
         for (Part part : missing) {
             String path = part.entry().path();
@@ -131,7 +136,7 @@ public final class BundleUpdates implements AutoCloseable {
                 whole.add(path);
             } else {
                 key.append(' ').append(patch.fromSha256());
-                added.file(path + ".added", 0600, patch.delta().added().toArray());
+                added.put(path + ".added", patch.delta().added().toArray());
                 copies.append(line(part, patch)).append('\n');
             }
         }
@@ -147,10 +152,10 @@ public final class BundleUpdates implements AutoCloseable {
     }
 
     private static String line(Part part, String from) {
-        TarEntries.Entry entry = part.entry();
+        TarEntry entry = part.entry();
         return String.join(
                 " ",
-                Long.toString(entry.seconds()),
+                Long.toString(entry.modified().getEpochSecond()),
                 Integer.toOctalString(entry.mode()),
                 from,
                 entry.path());
@@ -171,9 +176,9 @@ public final class BundleUpdates implements AutoCloseable {
         long others = 0;
         for (Part part : missing) {
             if (part.entry().path().equals(CLASS_CACHE)) {
-                cache = part.entry().size();
+                cache = part.entry().sizeBytes();
             } else {
-                others += part.entry().size();
+                others += part.entry().sizeBytes();
             }
         }
         if (others < cache) {
@@ -183,11 +188,17 @@ public final class BundleUpdates implements AutoCloseable {
 
     private static List<Part> read(NodeBundle bundle) {
         var parts = new ArrayList<Part>();
-        try (var entries = new TarEntries(bundle.archive())) {
-            for (var entry = entries.next(); entry != null; entry = entries.next()) {
-                if (entry.file()) {
+        try (InputStream in = bundle.openTar()) {
+            var entries = new TarInput(in);
+            for (var next = entries.next(); next.isPresent(); next = entries.next()) {
+                TarEntry entry = next.get();
+                if (entry.type() == TarEntry.Type.OTHER) {
+                    throw new IOException(entry.name() + " has an unsupported type");
+                }
+                if (entry.isFile()) {
                     MessageDigest digest = sha256();
-                    entries.read(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+                    entries.transferTo(
+                            new DigestOutputStream(OutputStream.nullOutputStream(), digest));
                     parts.add(new Part(entry, HexFormat.of().formatHex(digest.digest())));
                 }
             }
@@ -198,17 +209,24 @@ public final class BundleUpdates implements AutoCloseable {
     }
 
     /// All folders and links, these files of the bundle, and the added ones.
-    private static NodeBundle write(NodeBundle bundle, Set<String> wanted, TarWriter added) {
+    private static NodeBundle write(
+            NodeBundle bundle, Set<String> wanted, Map<String, byte[]> added) {
         try {
             Path archive = Files.createTempFile("belt-bundle-", ".tar.gz");
-            try (var entries = new TarEntries(bundle.archive());
+            try (InputStream in = bundle.openTar();
                     var out = new QuickGzip(Files.newOutputStream(archive))) {
-                for (var entry = entries.next(); entry != null; entry = entries.next()) {
-                    if (!entry.file() || wanted.contains(entry.path())) {
-                        entries.copy(out);
+                var tar = new TarOutput(out);
+                var entries = new TarInput(in);
+                for (var next = entries.next(); next.isPresent(); next = entries.next()) {
+                    TarEntry entry = next.get();
+                    if (!entry.isFile() || wanted.contains(entry.path())) {
+                        tar.copy(entry, entries);
                     }
                 }
-                out.write(added.finish());
+                for (var file : added.entrySet()) {
+                    tar.file(file.getKey(), 0600, Instant.EPOCH, file.getValue());
+                }
+                tar.finish();
             }
             return new NodeBundle(archive, Sha256.ofFile(archive), bundle.version(), bundle.arch());
         } catch (IOException e) {

@@ -3,12 +3,15 @@ package belt.provision.step;
 import static belt.core.ShellWords.quote;
 
 import belt.core.Sha256;
+import belt.core.tar.TarEntry;
+import belt.core.tar.TarInput;
 import belt.provision.ssh.ExecResult;
 import belt.provision.ssh.RemoteCommand;
 import belt.provision.ssh.SshSession;
 import belt.provision.system.NodePaths;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.HashMap;
 import java.util.Map;
@@ -80,12 +83,12 @@ final class JarDeltas {
     }
 
     private static byte[] content(NodeBundle bundle, String path) throws IOException {
-        try (var entries = new TarEntries(bundle.archive())) {
-            for (var entry = entries.next(); entry != null; entry = entries.next()) {
+        try (InputStream in = bundle.openTar()) {
+            var entries = new TarInput(in);
+            for (var next = entries.next(); next.isPresent(); next = entries.next()) {
+                TarEntry entry = next.get();
                 if (entry.path().equals(path)) {
-                    var content = new ByteArrayOutputStream();
-                    entries.read(content);
-                    return content.toByteArray();
+                    return entries.readAllBytes();
                 }
             }
         }

@@ -4,10 +4,13 @@ import belt.core.BeltException;
 import belt.core.Sha256;
 import belt.provision.problem.ProvisionProblem;
 import belt.provision.system.Glibc;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.zip.GZIPInputStream;
 
 /// The archive with `beltd` and its Java runtime for one architecture.
 ///
@@ -57,6 +60,17 @@ public record NodeBundle(Path archive, String sha256, String version, String arc
         } catch (IOException e) {
             throw new BeltException.InvalidInput(
                     ProvisionProblem.BUNDLE_DAMAGED, "cannot read " + archive + ": " + e, e);
+        }
+    }
+
+    /// Opens the archive as an uncompressed tar stream.
+    public InputStream openTar() throws IOException {
+        InputStream file = Files.newInputStream(archive);
+        try {
+            return new BufferedInputStream(new GZIPInputStream(file, 1 << 16), 1 << 16);
+        } catch (IOException e) {
+            file.close();
+            throw e;
         }
     }
 }

@@ -5,15 +5,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
 
-/// Reads the regular files of a tar archive (ustar, pax or GNU) from a stream. As a stream it is the present file's content.
+/// Reads a tar archive (ustar, pax or GNU) from a stream. As a stream it is the current entry's content.
 public final class TarInput extends InputStream {
     private static final int MAX_EXTENSION_BYTES = 64 << 10;
-    private static final Pattern EXTENSION = Pattern.compile("(?m)^\\d+ (path|size)=(.*)$");
+    private static final Set<String> PAX_KEYS = Set.of("path", "linkpath", "size");
 
     private final InputStream in;
     private long left;
@@ -28,10 +30,25 @@ public final class TarInput extends InputStream {
     /// @return its name; empty at the archive's end
     /// @throws IOException also if it is no archive, or ends too early
     public Optional<String> nextFile() throws IOException {
+        for (Optional<TarEntry> entry = next(); entry.isPresent(); entry = next()) {
+            if (entry.get().isFile()) {
+                return entry.map(TarEntry::name);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Advances to the next entry of any type, skipping unread content.
+    ///
+    /// @return empty at the end of the archive
+    /// @throws IOException also if the archive is malformed or truncated
+    public Optional<TarEntry> next() throws IOException {
         var extended = new HashMap<String, String>();
         while (true) {
             in.skipNBytes(left);
             in.skipNBytes(padding);
+            left = 0;
+            padding = 0;
             byte[] header = in.readNBytes(TarOutput.BLOCK);
             if (Arrays.equals(header, new byte[TarOutput.BLOCK])) {
                 return Optional.empty();
@@ -43,38 +60,90 @@ public final class TarInput extends InputStream {
             left = extended.containsKey("size") ? number(extended.get("size"), 10) : size(header);
             padding = Math.floorMod(-left, TarOutput.BLOCK);
             switch (header[156]) {
-                case 'x' ->
-                        EXTENSION
-                                .matcher(extension())
-                                .results()
-                                .forEach(each -> extended.put(each.group(1), each.group(2)));
-                case 'L' -> extended.put("path", extension().replace("\0", ""));
-                case '0', 0 -> {
-                    String prefix =
-                            text(header, 257, 6).equals("ustar") ? text(header, 345, 155) : "";
-                    return Optional.of(
-                            extended.getOrDefault(
-                                    "path",
-                                    (prefix.isEmpty() ? "" : prefix + "/") + text(header, 0, 100)));
+                case 'x' -> readPaxRecords(extension(), extended);
+                case 'g' -> {} // a global header, such as the commit id from git archive
+                case 'L' -> extended.put("path", longName());
+                case 'K' -> extended.put("linkpath", longName());
+                default -> {
+                    return Optional.of(entry(header, extended));
                 }
-                default -> extended.clear();
             }
         }
     }
 
-    private String extension() throws IOException {
+    private TarEntry entry(byte[] header, Map<String, String> extended) throws IOException {
+        String prefix = text(header, 257, 6).equals("ustar") ? text(header, 345, 155) : "";
+        String name =
+                extended.getOrDefault(
+                        "path", (prefix.isEmpty() ? "" : prefix + "/") + text(header, 0, 100));
+        TarEntry.Type type =
+                switch (header[156]) {
+                    case '0', 0 -> TarEntry.Type.FILE;
+                    case '5' -> TarEntry.Type.DIRECTORY;
+                    case '2' -> TarEntry.Type.SYMBOLIC_LINK;
+                    default -> TarEntry.Type.OTHER;
+                };
+        long seconds =
+                Math.clamp(
+                        wideNumber(header, 136),
+                        Instant.MIN.getEpochSecond(),
+                        Instant.MAX.getEpochSecond());
+        return new TarEntry(
+                name.endsWith("/") ? name.substring(0, name.length() - 1) : name,
+                type,
+                (int) octal(header, 100, 8) & 07777,
+                left,
+                Instant.ofEpochSecond(seconds),
+                extended.getOrDefault("linkpath", text(header, 157, 100)));
+    }
+
+    /// A record is `LENGTH KEY=VALUE` and a newline. Values may contain newlines, so only the length delimits it.
+    private static void readPaxRecords(byte[] bytes, Map<String, String> extended)
+            throws IOException {
+        String raw = new String(bytes, StandardCharsets.ISO_8859_1);
+        int start = 0;
+        while (start < bytes.length) {
+            int space = raw.indexOf(' ', start);
+            int equals = raw.indexOf('=', start);
+            if (space < 0 || equals < space) {
+                throw malformed();
+            }
+            long end = start + number(raw.substring(start, space), 10);
+            if (end <= equals + 1 || end > bytes.length) {
+                throw malformed();
+            }
+            String key = raw.substring(space + 1, equals);
+            if (PAX_KEYS.contains(key)) {
+                extended.put(key, text(bytes, equals + 1, (int) end - equals - 2));
+            }
+            start = (int) end;
+        }
+    }
+
+    private String longName() throws IOException {
+        byte[] name = extension();
+        return text(name, 0, name.length);
+    }
+
+    private byte[] extension() throws IOException {
         if (left > MAX_EXTENSION_BYTES) {
             throw malformed();
         }
-        return new String(readAllBytes(), StandardCharsets.UTF_8);
+        return readAllBytes();
     }
 
-    /// GNU writes large sizes in binary.
+    /// A field of 12 bytes. GNU tar writes large and negative values in binary.
+    private static long wideNumber(byte[] header, int at) throws IOException {
+        return header[at] < 0 ? ByteBuffer.wrap(header).getLong(at + 4) : octal(header, at, 12);
+    }
+
+    private static long octal(byte[] header, int at, int room) throws IOException {
+        String digits = text(header, at, room);
+        return digits.isBlank() ? 0 : number(digits, 8);
+    }
+
     private static long size(byte[] header) throws IOException {
-        long size =
-                header[124] < 0
-                        ? ByteBuffer.wrap(header).getLong(128)
-                        : number(text(header, 124, 12), 8);
+        long size = wideNumber(header, 124);
         if (size < 0) {
             throw malformed();
         }

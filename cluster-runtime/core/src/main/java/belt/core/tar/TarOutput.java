@@ -14,9 +14,36 @@ public final class TarOutput {
     private static final long MAX_OCTAL = 077_777_777_777L;
 
     private final OutputStream out;
+    private final String ownerName;
 
+    /// Writes numeric owners only, as Docker does for a build context.
     public TarOutput(OutputStream out) {
+        this(out, "");
+    }
+
+    private TarOutput(OutputStream out, String ownerName) {
         this.out = out;
+        this.ownerName = ownerName;
+    }
+
+    /// Also writes `root` as the user and group name of each entry.
+    public static TarOutput withOwnerNames(OutputStream out) {
+        return new TarOutput(out, "root");
+    }
+
+    /// Copies an entry of another archive.
+    ///
+    /// @throws IOException also if the entry is not a file, directory or symbolic link
+    public void copy(TarEntry entry, InputStream content) throws IOException {
+        switch (entry.type()) {
+            case FILE ->
+                    file(entry.name(), entry.mode(), entry.modified(), entry.sizeBytes(), content);
+            case DIRECTORY -> folder(entry.name(), entry.mode(), entry.modified());
+            case SYMBOLIC_LINK -> link(entry.name(), entry.linkTarget(), entry.modified());
+            case OTHER ->
+                    throw new IOException(
+                            entry.name() + " is not a file, directory or symbolic link");
+        }
     }
 
     public void folder(String name, int mode, Instant changed) throws IOException {
@@ -29,7 +56,11 @@ public final class TarOutput {
 
     /// A small file that was never on a disk.
     public void file(String name, byte[] content) throws IOException {
-        file(name, 0644, Instant.EPOCH, content.length, new ByteArrayInputStream(content));
+        file(name, 0644, Instant.EPOCH, content);
+    }
+
+    public void file(String name, int mode, Instant changed, byte[] content) throws IOException {
+        file(name, mode, changed, content.length, new ByteArrayInputStream(content));
     }
 
     /// @throws IOException also if the content has another size
@@ -88,6 +119,8 @@ public final class TarOutput {
         text(block, 157, target);
         text(block, 257, "ustar");
         text(block, 263, "00");
+        text(block, 265, ownerName);
+        text(block, 297, ownerName);
         block[155] = ' ';
         octal(block, 148, 6, checksum(block));
         out.write(block);

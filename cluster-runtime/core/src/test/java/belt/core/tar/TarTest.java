@@ -10,12 +10,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,5 +95,49 @@ class TarTest {
     @Test
     void damagedArchivesAreRefusedOrRead() throws Exception {
         Fuzz.bytes(List.of(sample()), IOException.class).decode(TarTest::files);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gnu", "pax"})
+    void aGeneratedTreeSurvivesReadingAndWriting(String format) throws Exception {
+        long seed = System.nanoTime();
+        var random = new Random(seed);
+        var directories = new ArrayList<>(List.of(Files.createDirectory(folder.resolve("in"))));
+        List<String> endings = List.of("", " a", "\n12 size=1\n", "=", "\\");
+        for (int i = 0; i < 150; i++) {
+            String name =
+                    i
+                            + "n".repeat(random.nextInt(140))
+                            + endings.get(random.nextInt(endings.size()));
+            Path path = directories.get(random.nextInt(directories.size())).resolve(name);
+            switch (random.nextInt(4)) {
+                case 0 -> directories.add(Files.createDirectory(path));
+                case 1 -> Files.createSymbolicLink(path, Path.of("to" + name));
+                default -> {
+                    byte[] content =
+                            new byte[Math.max(0, 512 * random.nextInt(3) + random.nextInt(-1, 2))];
+                    random.nextBytes(content);
+                    Files.setAttribute(
+                            Files.write(path, content), "unix:mode", 0400 | random.nextInt(01000));
+                    Files.setLastModifiedTime(path, FileTime.fromMillis(random.nextLong(1L << 40)));
+                }
+            }
+        }
+        var in =
+                new TarInput(
+                        new ByteArrayInputStream(run("tar -c -C in --format=" + format + " .")));
+        try (var file = Files.newOutputStream(folder.resolve("copy.tar"))) {
+            var out = new TarOutput(file);
+            for (var entry = in.next(); entry.isPresent(); entry = in.next()) {
+                out.copy(entry.get(), in);
+            }
+            out.finish();
+        }
+
+        run("mkdir out; tar -xpf copy.tar -C out");
+        String canonical = "tar -c --format=gnu --sort=name -C %s . | sha256sum";
+        assertThat(run(canonical.formatted("out")))
+                .as("seed %d", seed)
+                .isEqualTo(run(canonical.formatted("in")));
     }
 }

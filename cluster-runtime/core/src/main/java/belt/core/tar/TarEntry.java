@@ -1,0 +1,29 @@
+package belt.core.tar;
+
+import java.time.Instant;
+
+/// The header of one entry of a tar archive.
+///
+/// @param name the path as stored, without a directory's trailing slash
+/// @param mode the permission bits
+/// @param modified the modification time, in whole seconds
+/// @param linkTarget the target of a link; otherwise empty
+public record TarEntry(
+        String name, Type type, int mode, long sizeBytes, Instant modified, String linkTarget) {
+    public enum Type {
+        FILE,
+        DIRECTORY,
+        SYMBOLIC_LINK,
+        /// A hard link, device, FIFO or sparse file.
+        OTHER
+    }
+
+    public boolean isFile() {
+        return type == Type.FILE;
+    }
+
+    /// The name without a leading `./`.
+    public String path() {
+        return name.startsWith("./") ? name.substring(2) : name;
+    }
+}
