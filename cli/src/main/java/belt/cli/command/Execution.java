@@ -1,7 +1,6 @@
 package belt.cli.command;
 
 import belt.core.Deadline;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.ArrayList;
@@ -40,8 +39,7 @@ public final class Execution {
     /// In the order in which they were given; one that does not hold ends the command.
     private final List<Deadline.Condition> beforeWork = new ArrayList<>();
 
-    private @Nullable ClusterContext locked;
-    private String holder = "";
+    private @Nullable LockedRun locked;
 
     private Execution(Call call, Planning planning) {
         this.call = call;
@@ -120,8 +118,7 @@ public final class Execution {
     ///
     /// @param name what others are told who find it locked
     public Execution locking(ClusterContext cluster, String name) {
-        locked = cluster;
-        holder = name;
+        locked = LockedRun.of(call, cluster, name).continuedBy(call.again());
         return this;
     }
 
@@ -147,12 +144,6 @@ public final class Execution {
                 return Exit.DONE;
             }
         }
-        if (locked == null) {
-            return work.run();
-        }
-        try (var _ = call.interrupts().during(call.again());
-                var _ = ClusterLock.take(locked, holder)) {
-            return work.run();
-        }
+        return locked == null ? work.run() : locked.get(work::run);
     }
 }

@@ -3,6 +3,7 @@ package belt.cli.command.cluster;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.model.group.GroupLabels;
@@ -68,7 +69,7 @@ final class Autoscale implements Command {
                                                 + group.pattern());
                     }
                     try (var _ = call.interrupts().during(call.again())) {
-                        controller.run();
+                        controller.run(LockedRun.toPlan(call, context, "cluster autoscale"));
                     }
                 });
     }

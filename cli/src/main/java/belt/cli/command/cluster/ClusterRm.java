@@ -3,13 +3,13 @@ package belt.cli.command.cluster;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.BeltException;
 import belt.core.Words;
 import belt.operations.Progress;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.machines.machine.CreationOperations;
 import belt.operations.machines.machine.MachineOperations;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -82,21 +82,31 @@ final class ClusterRm implements Command {
     }
 
     private void remove(Call call, ClusterContext clusterContext) throws InterruptedException {
-        try (var _ = ClusterLock.take(clusterContext, "cluster rm");
-                Progress progress = call.progress("cluster rm")) {
-            boolean used = !clusterContext.cluster().journal(call.io().clock()).entries().isEmpty();
-            List<String> silent = new MachineOperations(clusterContext, progress).forgetCluster();
-            if (used && !silent.isEmpty() && !call.has(force)) {
-                throw new BeltException.Unreachable(
-                                StateProblem.CLUSTER_IN_USE,
-                                "cluster "
-                                        + clusterContext.cluster().name()
-                                        + " stays: "
-                                        + String.join(", ", silent)
-                                        + " may have its key, firewall and tags")
-                        .withRemedy("belt cluster rm --force " + clusterContext.cluster().name());
-            }
-            clusterContext.cluster().remove();
-        }
+        LockedRun.of(call, clusterContext, "cluster rm")
+                .run(() -> {
+                    try (Progress progress = call.progress("cluster rm")) {
+                        boolean used =
+                                !clusterContext
+                                        .cluster()
+                                        .journal(call.io().clock())
+                                        .entries()
+                                        .isEmpty();
+                        List<String> silent =
+                                new MachineOperations(clusterContext, progress).forgetCluster();
+                        if (used && !silent.isEmpty() && !call.has(force)) {
+                            throw new BeltException.Unreachable(
+                                            StateProblem.CLUSTER_IN_USE,
+                                            "cluster "
+                                                    + clusterContext.cluster().name()
+                                                    + " stays: "
+                                                    + String.join(", ", silent)
+                                                    + " may have its key, firewall and tags")
+                                    .withRemedy(
+                                            "belt cluster rm --force "
+                                                    + clusterContext.cluster().name());
+                        }
+                        clusterContext.cluster().remove();
+                    }
+                });
     }
 }

@@ -6,7 +6,6 @@ import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Providers;
 import belt.operations.workspace.plan.PlannedChange;
@@ -55,14 +54,8 @@ final class ClusterUpdate implements Command {
         }
         return Execution.of(call, diff)
                 .showing(call.out()::plan)
-                .run(() -> {
-                    try (var _ =
-                            ClusterLock.take(
-                                    ClusterContext.of(call.invocation(), cluster),
-                                    "cluster update")) {
-                        cluster.save(changed);
-                    }
-                });
+                .locking(ClusterContext.of(call.invocation(), cluster), "cluster update")
+                .run(() -> cluster.save(changed));
     }
 
     private static List<PlannedChange> diff(ClusterConfig old, ClusterConfig changed) {

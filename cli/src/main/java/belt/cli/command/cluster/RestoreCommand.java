@@ -3,12 +3,12 @@ package belt.cli.command.cluster;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.Words;
 import belt.operations.access.api.NodeSelection;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.data.backup.BackupFile;
 import belt.operations.data.backup.ClusterBackup;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -77,7 +77,7 @@ final class RestoreCommand implements Command {
                 .run(() -> {
                     String id = backups.restore(backup, machine, asTrial);
                     context.cluster().activate(machine.name());
-                    ClusterLock.replaceMirror(context, "cluster restore");
+                    LockedRun.toPlan(call, context, "cluster restore").replaceMirror();
                     call.out().say(machine.name() + " is the active node now");
                     call.out()
                             .result(

@@ -4,11 +4,11 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Exit;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.core.Words;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.access.mirror.FolderRefresh;
 import belt.operations.access.mirror.ManagerLogin;
 import belt.operations.access.mirror.MirroredFolder;
@@ -171,42 +171,49 @@ final class Adopt implements Command {
             throws InterruptedException {
         String name = clusterContext.cluster().name();
         String from = driver.isEmpty() ? clusterContext.config().driver() : driver;
-        try (var _ = ClusterLock.takeToWrite(clusterContext, "adopt");
-                MachineProvider provider = clusterContext.open(from)) {
-            List<Machine> seen = provider.list(Selection.cluster());
-            var known = new LinkedHashMap<String, Machine>();
-            clusterContext
-                    .cluster()
-                    .inventory()
-                    .read()
-                    .machines()
-                    .forEach(m -> known.put(m.name(), m));
-            var fresh = new LinkedHashMap<String, Machine>();
-            for (Machine machine : seen) {
-                choose(call, fresh, known, machine);
-            }
-            if (seen.isEmpty()) {
-                throw new BeltException.NotFound(
-                        OperateProblem.NOTHING_TAGGED,
-                        "no machine at " + from + " carries the tag of cluster " + name);
-            }
-            if (!call.access().writes()) {
-                fresh.values().forEach(machine -> call.out().plan(planned(machine)));
-                return false;
-            }
-            // first, so that a key that is refused leaves the records as they were
-            keyFile.ifPresent(file ->
-                    new ClusterKeys(clusterContext.cluster(), call.io().clock())
-                            .takeSshKey(call.io().directory().resolve(file)));
-            clusterContext.cluster().inventory().setDamagedAside();
-            ClusterSites.adopt(clusterContext.cluster(), fresh.values());
-            clusterContext.cluster().inventory().put(fresh.values());
-            call.out()
-                    .list(MachineTable.view(clusterContext.cluster()), List.copyOf(fresh.values()));
-            new ClusterSsh(clusterContext).pin(fresh.values());
-            sayWhatLacks(call, clusterContext.cluster());
-            return true;
-        }
+        return LockedRun.toPlan(call, clusterContext, "adopt")
+                .get(() -> {
+                    try (MachineProvider provider = clusterContext.open(from)) {
+                        List<Machine> seen = provider.list(Selection.cluster());
+                        var known = new LinkedHashMap<String, Machine>();
+                        clusterContext
+                                .cluster()
+                                .inventory()
+                                .read()
+                                .machines()
+                                .forEach(m -> known.put(m.name(), m));
+                        var fresh = new LinkedHashMap<String, Machine>();
+                        for (Machine machine : seen) {
+                            choose(call, fresh, known, machine);
+                        }
+                        if (seen.isEmpty()) {
+                            throw new BeltException.NotFound(
+                                    OperateProblem.NOTHING_TAGGED,
+                                    "no machine at "
+                                            + from
+                                            + " carries the tag of cluster "
+                                            + name);
+                        }
+                        if (!call.access().writes()) {
+                            fresh.values().forEach(machine -> call.out().plan(planned(machine)));
+                            return false;
+                        }
+                        // first, so that a key that is refused leaves the records as they were
+                        keyFile.ifPresent(file ->
+                                new ClusterKeys(clusterContext.cluster(), call.io().clock())
+                                        .takeSshKey(call.io().directory().resolve(file)));
+                        clusterContext.cluster().inventory().setDamagedAside();
+                        ClusterSites.adopt(clusterContext.cluster(), fresh.values());
+                        clusterContext.cluster().inventory().put(fresh.values());
+                        call.out()
+                                .list(
+                                        MachineTable.view(clusterContext.cluster()),
+                                        List.copyOf(fresh.values()));
+                        new ClusterSsh(clusterContext).pin(fresh.values());
+                        sayWhatLacks(call, clusterContext.cluster());
+                        return true;
+                    }
+                });
     }
 
     /// Providers store no keys: tells an operator who lost them the consequences and the remedy.

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Globals;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.PlanInputs;
 import belt.cli.command.Spec;
@@ -14,7 +15,6 @@ import belt.core.ShellWords;
 import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.access.api.Managers;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Finish;
 import belt.operations.machines.machine.AfterCreation;
@@ -243,52 +243,59 @@ final class Create implements Command {
             ProviderType type,
             AfterCreation.Policy policy)
             throws InterruptedException {
-        try (var _ = call.interrupts().during("belt resume");
-                var _ = ClusterLock.takeToPlan(clusterContext, "create");
-                Progress progress = call.progress("create")) {
-            var finishes = new Finishes(clusterContext, progress);
-            Finish finish =
-                    call.find(join)
-                            .<Finish>map(role -> new JoinFinish(clusterContext, progress, role))
-                            .orElseGet(() -> finishes.of(call.has(bare)));
-            MachineOrder wanted =
-                    machineOrder(call, clusterContext, type, progress).finishedBy(finish);
-            MachineOrder machineOrder =
-                    new OperatorAddress(clusterContext).guarded(type, wanted, true);
-            List<String> names = machineOrder.request().names();
-            progress.expect(names.size());
-            var creations = new CreationOperations(clusterContext, progress, finishes::firstBoot);
-            List<Creation> earlier = creations.finishFor(machineOrder.request());
-            try (MachineProvider provider =
-                    clusterContext.open(type.name(), machineOrder.options(), progress)) {
-                Account account = provider.check();
-                creations.amend(machineOrder, provider, earlier);
-                CreatePlan plan = creations.plan(machineOrder, provider);
-                requireRoom(account, plan, type);
-                NodeBundles.of(call.io().environment()).requireFit(plan);
-                plan.notes().forEach(call.out()::say);
-                sayOtherSizes(call, provider, machineOrder, plan);
-                if (plan.count() > 0) {
-                    Cost.of(plan)
-                            .agree(
-                                    call.invocation(),
-                                    call.find(budget).orElse(null),
-                                    "Make "
-                                            + Words.count(plan.count(), "machine")
-                                            + " in "
-                                            + clusterContext.cluster().name()
-                                            + "?");
-                }
-                if (plan.count() > 0 && !call.has(bare)) {
-                    NodeBundles.requireAny(call.io().environment());
-                }
-                CreationOperations.Made made =
-                        creations.make(machineOrder, provider, plan, earlier);
-                new AfterCreation(call.invocation(), clusterContext, progress)
-                        .go(made, policy, finish);
-            }
-            return names;
-        }
+        return LockedRun.toPlan(call, clusterContext, "create")
+                .continuedBy("belt resume")
+                .get(() -> {
+                    try (Progress progress = call.progress("create")) {
+                        var finishes = new Finishes(clusterContext, progress);
+                        Finish finish =
+                                call.find(join)
+                                        .<Finish>map(role ->
+                                                new JoinFinish(clusterContext, progress, role))
+                                        .orElseGet(() -> finishes.of(call.has(bare)));
+                        MachineOrder wanted =
+                                machineOrder(call, clusterContext, type, progress)
+                                        .finishedBy(finish);
+                        MachineOrder machineOrder =
+                                new OperatorAddress(clusterContext).guarded(type, wanted, true);
+                        List<String> names = machineOrder.request().names();
+                        progress.expect(names.size());
+                        var creations =
+                                new CreationOperations(
+                                        clusterContext, progress, finishes::firstBoot);
+                        List<Creation> earlier = creations.finishFor(machineOrder.request());
+                        try (MachineProvider provider =
+                                clusterContext.open(
+                                        type.name(), machineOrder.options(), progress)) {
+                            Account account = provider.check();
+                            creations.amend(machineOrder, provider, earlier);
+                            CreatePlan plan = creations.plan(machineOrder, provider);
+                            requireRoom(account, plan, type);
+                            NodeBundles.of(call.io().environment()).requireFit(plan);
+                            plan.notes().forEach(call.out()::say);
+                            sayOtherSizes(call, provider, machineOrder, plan);
+                            if (plan.count() > 0) {
+                                Cost.of(plan)
+                                        .agree(
+                                                call.invocation(),
+                                                call.find(budget).orElse(null),
+                                                "Make "
+                                                        + Words.count(plan.count(), "machine")
+                                                        + " in "
+                                                        + clusterContext.cluster().name()
+                                                        + "?");
+                            }
+                            if (plan.count() > 0 && !call.has(bare)) {
+                                NodeBundles.requireAny(call.io().environment());
+                            }
+                            CreationOperations.Made made =
+                                    creations.make(machineOrder, provider, plan, earlier);
+                            new AfterCreation(call.invocation(), clusterContext, progress)
+                                    .go(made, policy, finish);
+                        }
+                        return names;
+                    }
+                });
     }
 
     private void requireOne(Call call) {

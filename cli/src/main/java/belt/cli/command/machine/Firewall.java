@@ -3,6 +3,7 @@ package belt.cli.command.machine;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.View;
@@ -10,7 +11,6 @@ import belt.cli.term.Tint;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.machines.firewall.ClusterFirewall;
 import belt.operations.machines.firewall.FirewallChange;
 import belt.operations.machines.firewall.SiteRules;
@@ -150,9 +150,8 @@ final class Firewall implements Command {
                                     + part.type().name()
                                     + "?",
                             Risk.LOSE_ACCESS);
-            try (var _ = ClusterLock.take(clusterContext, "firewall apply")) {
-                part.firewall().apply(part.plan());
-            }
+            LockedRun.of(call, clusterContext, "firewall apply")
+                    .run(() -> part.firewall().apply(part.plan()));
         }
         remember(call, clusterContext, part.type(), part.ranges());
     }
@@ -161,9 +160,8 @@ final class Firewall implements Command {
     private void refreshAddresses(Call call, ClusterContext clusterContext)
             throws InterruptedException {
         if (apply && call.access().writes() && new SiteRules(clusterContext).exist()) {
-            try (var _ = ClusterLock.takeToPlan(clusterContext, "firewall apply")) {
-                MachineOperations.refreshed(clusterContext, true);
-            }
+            LockedRun.toPlan(call, clusterContext, "firewall apply")
+                    .run(() -> MachineOperations.refreshed(clusterContext, true));
         }
     }
 
@@ -171,9 +169,8 @@ final class Firewall implements Command {
             Call call, ClusterContext clusterContext, ProviderType type, List<String> ranges)
             throws InterruptedException {
         if (call.values().given(adminCidr)) {
-            try (var _ = ClusterLock.take(clusterContext, "firewall apply")) {
-                new OperatorAddress(clusterContext).remember(type, ranges);
-            }
+            LockedRun.of(call, clusterContext, "firewall apply")
+                    .run(() -> new OperatorAddress(clusterContext).remember(type, ranges));
         }
     }
 

@@ -4,13 +4,13 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.Progress;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Item;
 import belt.operations.machines.machine.CreationOperations;
@@ -185,21 +185,24 @@ final class Gc implements Command {
                                 .computeIfAbsent(orphan.machine().cluster(), _ -> new ArrayList<>())
                                 .add(orphan.machine()));
         var outcomes = new ArrayList<Outcome<Machine>>();
-        try (var _ = call.interrupts().during("belt gc");
-                var _ = ClusterLock.take(clusterContext, "gc");
-                Progress progress = call.progress("gc");
-                MachineProvider provider = clusterContext.open(name, progress)) {
-            progress.expect(orphans.size());
-            for (List<Machine> machines : byCluster.values()) {
-                call.interrupts().check();
-                outcomes.addAll(provider.delete(machines));
-            }
-            if (!known.isEmpty()) {
-                outcomes.addAll(new MachineOperations(clusterContext, progress).delete(known));
-            }
-            OutcomeSummary.values(outcomes)
-                    .forEach(machine -> progress.done(machine.name(), "removed"));
-        }
+        LockedRun.of(call, clusterContext, "gc")
+                .continuedBy("belt gc")
+                .run(() -> {
+                    try (Progress progress = call.progress("gc");
+                            MachineProvider provider = clusterContext.open(name, progress)) {
+                        progress.expect(orphans.size());
+                        for (List<Machine> machines : byCluster.values()) {
+                            call.interrupts().check();
+                            outcomes.addAll(provider.delete(machines));
+                        }
+                        if (!known.isEmpty()) {
+                            outcomes.addAll(
+                                    new MachineOperations(clusterContext, progress).delete(known));
+                        }
+                        OutcomeSummary.values(outcomes)
+                                .forEach(machine -> progress.done(machine.name(), "removed"));
+                    }
+                });
         OutcomeSummary.values(outcomes)
                 .forEach(machine ->
                         call.out()

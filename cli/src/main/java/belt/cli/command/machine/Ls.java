@@ -4,10 +4,10 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.operations.access.api.NodeSelection;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.access.mirror.FolderRefresh;
 import belt.operations.machines.machine.MachineOperations;
 import belt.operations.membership.join.MachinesInProgress;
@@ -41,7 +41,7 @@ final class Ls implements Command {
         ClusterContext clusterContext = ClusterContext.of(call.invocation(), call.cluster());
         MachineOperations.Look look =
                 call.has(refresh)
-                        ? refreshed(clusterContext)
+                        ? refreshed(call, clusterContext)
                         : MachineOperations.shown(clusterContext);
         List<Machine> machines = look.machines();
         if (!call.arguments().isEmpty()) {
@@ -90,10 +90,9 @@ final class Ls implements Command {
                 .build();
     }
 
-    private static MachineOperations.Look refreshed(ClusterContext clusterContext)
+    private static MachineOperations.Look refreshed(Call call, ClusterContext clusterContext)
             throws InterruptedException {
-        try (var _ = ClusterLock.takeToWrite(clusterContext, "ls --refresh")) {
-            return MachineOperations.look(clusterContext, true);
-        }
+        return LockedRun.toPlan(call, clusterContext, "ls --refresh")
+                .get(() -> MachineOperations.look(clusterContext, true));
     }
 }

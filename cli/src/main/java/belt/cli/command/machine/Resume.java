@@ -4,13 +4,13 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
 import belt.client.NodeSummary;
 import belt.operations.Progress;
 import belt.operations.access.api.Managers;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.machines.creation.Creation;
 import belt.operations.machines.creation.Finish;
 import belt.operations.machines.machine.AfterCreation;
@@ -77,42 +77,43 @@ final class Resume implements Command {
             return Exit.DONE;
         }
         String word = undo ? "rollback" : "resume";
-        try (var _ = call.interrupts().during("belt " + word);
-                var _ = ClusterLock.takeToPlan(clusterContext, word)) {
-            OpenCreations open = OpenCreations.of(clusterContext);
-            open.warn(call);
-            List<Creation> chosen = open.choose(call.arguments());
-            if (chosen.isEmpty()) {
-                List<NodeSummary> nodes = undo ? List.of() : nodes(call);
-                InterruptedUpgrades.drained(nodes).forEach(call.out()::warn);
-                if (!nodes.isEmpty()) {
-                    sayInterrupted(call);
-                }
-                List<String> halfway = ManagerUpgradePlan.interrupted(nodes);
-                if (halfway.isEmpty()) {
-                    call.out().nothingToDo();
-                } else {
-                    String names = String.join(" ", halfway);
-                    call.out()
-                            .result(
-                                    Result.of("upgrade", names, "interrupted"),
-                                    "no create was cut short, but the upgrade of "
-                                            + names
-                                            + " was");
-                    call.out().next(ManagerUpgradePlan.resumeCommand(nodes));
-                }
-                return Exit.DONE;
-            }
-            for (Creation creation : chosen) {
-                call.interrupts().check();
-                if (undo) {
-                    rollback(call, clusterContext, creation);
-                } else {
-                    resume(call, clusterContext, creation);
-                }
-            }
-        }
-        return Exit.DONE;
+        return LockedRun.toPlan(call, clusterContext, word)
+                .continuedBy("belt " + word)
+                .get(() -> {
+                    OpenCreations open = OpenCreations.of(clusterContext);
+                    open.warn(call);
+                    List<Creation> chosen = open.choose(call.arguments());
+                    if (chosen.isEmpty()) {
+                        List<NodeSummary> nodes = undo ? List.of() : nodes(call);
+                        InterruptedUpgrades.drained(nodes).forEach(call.out()::warn);
+                        if (!nodes.isEmpty()) {
+                            sayInterrupted(call);
+                        }
+                        List<String> halfway = ManagerUpgradePlan.interrupted(nodes);
+                        if (halfway.isEmpty()) {
+                            call.out().nothingToDo();
+                        } else {
+                            String names = String.join(" ", halfway);
+                            call.out()
+                                    .result(
+                                            Result.of("upgrade", names, "interrupted"),
+                                            "no create was cut short, but the upgrade of "
+                                                    + names
+                                                    + " was");
+                            call.out().next(ManagerUpgradePlan.resumeCommand(nodes));
+                        }
+                        return Exit.DONE;
+                    }
+                    for (Creation creation : chosen) {
+                        call.interrupts().check();
+                        if (undo) {
+                            rollback(call, clusterContext, creation);
+                        } else {
+                            resume(call, clusterContext, creation);
+                        }
+                    }
+                    return Exit.DONE;
+                });
     }
 
     /// What else `belt op ls` lists as interrupted.

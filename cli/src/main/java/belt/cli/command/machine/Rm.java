@@ -3,6 +3,7 @@ package belt.cli.command.machine;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
@@ -13,7 +14,6 @@ import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.access.api.Managers;
 import belt.operations.access.api.NodeSelection;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.machines.machine.HostRequirements;
 import belt.operations.machines.machine.MachineOperations;
 import belt.operations.machines.machine.OutcomeSummary;
@@ -72,38 +72,45 @@ final class Rm implements Command {
                                             .requireNoBlocker(call.invocation(), type));
                     boolean whole = chosen.size() == all.size();
                     Removal removal = confirmed(call, clusterContext, chosen, look);
-                    try (var _ = call.interrupts().during(call.again());
-                            var _ = ClusterLock.take(clusterContext, "rm");
-                            Progress progress = call.progress("rm")) {
-                        progress.expect(chosen.size());
-                        chosen.stream()
-                                .filter(machine -> look.vanished().contains(machine.id()))
-                                .forEach(machine -> progress.note(vanished(machine)));
-                        var memberRemoval =
-                                new MemberRemoval(clusterContext, progress, removal.nodes());
-                        memberRemoval.demote();
-                        new NodeCleanup(clusterContext, progress).run(chosen);
-                        List<Outcome<Machine>> outcomes =
-                                new MachineOperations(clusterContext, progress).delete(chosen);
-                        memberRemoval.forget(OutcomeSummary.values(outcomes));
-                        OutcomeSummary.values(outcomes)
-                                .forEach(machine -> progress.done(machine.name(), "removed"));
-                        OutcomeSummary.remember(clusterContext.cluster(), outcomes);
-                        OutcomeSummary.require(outcomes, "were not removed");
-                        if (clusterContext
-                                .cluster()
-                                .activeHost()
-                                .filter(host -> isAmong(host, chosen))
-                                .isPresent()) {
-                            clusterContext.cluster().deactivate();
-                        }
-                        if (!removal.nodes().isEmpty()) {
-                            removal.guard().reassignClaims();
-                        }
-                        if (whole) {
-                            new MachineOperations(clusterContext, progress).forgetCluster();
-                        }
-                    }
+                    LockedRun.of(call, clusterContext, "rm")
+                            .continuedBy(call.again())
+                            .run(() -> {
+                                try (Progress progress = call.progress("rm")) {
+                                    progress.expect(chosen.size());
+                                    chosen.stream()
+                                            .filter(machine ->
+                                                    look.vanished().contains(machine.id()))
+                                            .forEach(machine -> progress.note(vanished(machine)));
+                                    var memberRemoval =
+                                            new MemberRemoval(
+                                                    clusterContext, progress, removal.nodes());
+                                    memberRemoval.demote();
+                                    new NodeCleanup(clusterContext, progress).run(chosen);
+                                    List<Outcome<Machine>> outcomes =
+                                            new MachineOperations(clusterContext, progress)
+                                                    .delete(chosen);
+                                    memberRemoval.forget(OutcomeSummary.values(outcomes));
+                                    OutcomeSummary.values(outcomes)
+                                            .forEach(machine ->
+                                                    progress.done(machine.name(), "removed"));
+                                    OutcomeSummary.remember(clusterContext.cluster(), outcomes);
+                                    OutcomeSummary.require(outcomes, "were not removed");
+                                    if (clusterContext
+                                            .cluster()
+                                            .activeHost()
+                                            .filter(host -> isAmong(host, chosen))
+                                            .isPresent()) {
+                                        clusterContext.cluster().deactivate();
+                                    }
+                                    if (!removal.nodes().isEmpty()) {
+                                        removal.guard().reassignClaims();
+                                    }
+                                    if (whole) {
+                                        new MachineOperations(clusterContext, progress)
+                                                .forgetCluster();
+                                    }
+                                }
+                            });
                     chosen.forEach(machine ->
                             call.out()
                                     .result(

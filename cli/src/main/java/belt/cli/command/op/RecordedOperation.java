@@ -1,8 +1,8 @@
 package belt.cli.command.op;
 
 import belt.cli.command.Call;
+import belt.cli.command.LockedRun;
 import belt.operations.Progress;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.membership.operation.OperationRecorder;
 import belt.operations.workspace.cluster.ClusterContext;
 
@@ -41,10 +41,12 @@ public final class RecordedOperation {
             String name,
             OperationRecorder.Work work)
             throws InterruptedException {
-        try (var _ = call.interrupts().during(again);
-                var _ = ClusterLock.take(clusterContext, name);
-                Progress progress = call.progress(name)) {
-            work.run(progress);
-        }
+        LockedRun.of(call, clusterContext, name)
+                .continuedBy(again)
+                .run(() -> {
+                    try (Progress progress = call.progress(name)) {
+                        work.run(progress);
+                    }
+                });
     }
 }

@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Globals;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -65,10 +66,14 @@ final class OperatorCreate implements Command {
                         PlannedChange.create(
                                 "operator", name, given + ", " + Words.count(valid, "day")))
                 .run(() -> {
-                    Operators operators =
-                            Operators.of(ClusterContext.of(call.invocation(), call.cluster()));
+                    var context = ClusterContext.of(call.invocation(), call.cluster());
+                    Operators operators = Operators.of(context);
                     Operators.Made made =
-                            operators.create(new Operator(name, given), Duration.ofDays(valid));
+                            operators.create(
+                                    new Operator(name, given),
+                                    Duration.ofDays(valid),
+                                    LockedRun.toPlan(call, context, "operator create")
+                                            .deliveringKeys());
                     String folder = made.folder().toString();
                     call.out()
                             .result(

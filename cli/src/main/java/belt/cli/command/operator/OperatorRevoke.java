@@ -4,6 +4,7 @@ import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Exit;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -70,7 +71,7 @@ final class OperatorRevoke implements Command {
                                         ? "take revoked SSH keys from the machines"
                                         : "revoke " + Words.count(valid.size(), "certificate")))
                 .run(() -> {
-                    operators.revoke(valid);
+                    operators.revoke(valid, lock(call));
                     if (valid.stream().anyMatch(each -> each.role().equals("admin"))) {
                         call.out()
                                 .warn(
@@ -87,8 +88,17 @@ final class OperatorRevoke implements Command {
         X509Certificate found = operators.read(call.io().directory().resolve(file));
         return Execution.of(call, PlannedChange.remove("certificate", file, "revoke"))
                 .run(() -> {
-                    operators.revoke(found, System.getProperty("user.name", "operator"));
+                    operators.revoke(
+                            found, System.getProperty("user.name", "operator"), lock(call));
                     call.out().result(Result.of("certificate", file, "revoked"), file);
                 });
+    }
+
+    private static LockedRun lock(Call call) {
+        return LockedRun.toPlan(
+                        call,
+                        ClusterContext.of(call.invocation(), call.cluster()),
+                        "operator revoke")
+                .deliveringKeys();
     }
 }

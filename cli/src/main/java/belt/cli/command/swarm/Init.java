@@ -3,6 +3,7 @@ package belt.cli.command.swarm;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
@@ -10,7 +11,6 @@ import belt.client.NodeInfo;
 import belt.core.BeltException;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.NodeSelection;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.membership.join.Joiner;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.PoolRequest;
@@ -91,7 +91,7 @@ final class Init implements Command {
                     if (clusterContext.cluster().activeHost().isEmpty()) {
                         clusterContext.cluster().activate(machine.name());
                     }
-                    ClusterLock.publish(clusterContext, "init");
+                    LockedRun.toPlan(call, clusterContext, "init").publishMirror();
                     call.out()
                             .result(
                                     Result.of("node", machine.name(), "initialized").with("id", id),

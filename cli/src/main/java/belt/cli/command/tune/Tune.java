@@ -3,6 +3,7 @@ package belt.cli.command.tune;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
@@ -10,7 +11,6 @@ import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.Progress;
 import belt.operations.access.api.NodeSelection;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.machines.machine.OutcomeSummary;
 import belt.operations.machines.tune.TunedNode;
 import belt.operations.machines.tune.Tuning;
@@ -115,12 +115,16 @@ final class Tune implements Command {
                         : call.again(
                                 call.find(nodes).map(n -> "--nodes " + n).stream()
                                         .toArray(String[]::new));
-        try (var _ = call.interrupts().during(again);
-                var _ = ClusterLock.take(clusterContext, "tune");
-                Progress progress = call.progress("tune")) {
-            progress.expect(machines.size());
-            return back ? tuning.revert(machines, progress) : tuning.apply(machines, progress);
-        }
+        return LockedRun.of(call, clusterContext, "tune")
+                .continuedBy(again)
+                .get(() -> {
+                    try (Progress progress = call.progress("tune")) {
+                        progress.expect(machines.size());
+                        return back
+                                ? tuning.revert(machines, progress)
+                                : tuning.apply(machines, progress);
+                    }
+                });
     }
 
     private static PlannedChange planned(Outcome<TunedNode> outcome, boolean back) {

@@ -74,14 +74,6 @@ public final class ClusterLock implements AutoCloseable {
         return begin(context, command, false);
     }
 
-    /// As {@link #takeToPlan}, for work that a plan does too, without writing.
-    ///
-    /// @return null in a plan
-    public static @Nullable ClusterLock takeToWrite(ClusterContext context, String command)
-            throws InterruptedException {
-        return context.planning() ? null : takeToPlan(context, command);
-    }
-
     /// Gives a cluster that has just been made its mirror. Another command that is at work in the folder does that by itself.
     public static void publish(ClusterContext context, String command) throws InterruptedException {
         pass(context, command, false);

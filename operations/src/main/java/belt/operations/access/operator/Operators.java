@@ -10,7 +10,6 @@ import belt.core.Outcome;
 import belt.core.Words;
 import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.access.ssh.AdminKeys;
 import belt.operations.access.ssh.KeyDelivery;
 import belt.operations.machines.machine.OutcomeSummary;
@@ -19,6 +18,7 @@ import belt.operations.workspace.cluster.ClusterKeys;
 import belt.operations.workspace.cluster.StoppedMachines;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risks;
+import belt.operations.workspace.plan.Exclusive;
 import belt.operations.workspace.state.ClusterState;
 import belt.pki.CertificateRejected;
 import belt.pki.Operator;
@@ -86,42 +86,45 @@ public final class Operators {
     }
 
     /// Makes a certificate, and for an admin an SSH key that the machines let in. The operator's earlier ones stay valid.
-    public Made create(Operator operator, Duration validity) throws InterruptedException {
+    public Made create(Operator operator, Duration validity, Exclusive lock)
+            throws InterruptedException {
         checkName(operator.name());
         var folder = new OperatorFolder(context, operator.name());
         if (operator.role() != OperatorRole.ADMIN) {
             folder.write(issue(operator, validity).files());
             return new Made(folder.path(), folder.certificates());
         }
-        Issued issued;
+
         SshKeyPair key = SshKeyPair.generate(operator.name());
-        try (ClusterLock lock = ClusterLock.takeToPlan(context, "operator create")) {
-            issued = issue(operator, validity);
-            cluster.markShared();
-            var keys = new AdminKeys(cluster);
-            keys.add(
-                    AdminKeys.Key.of(
-                            serial(issued.certificate()),
-                            operator.name(),
-                            issued.certificate().getNotAfter().toInstant(),
-                            key.publicLine()));
-            lock.keysDelivered();
-            Map<String, BeltException> failed =
-                    new KeyDelivery(context)
-                            .deliver(running(keys.lacking(cluster.inventory().machines())));
-            if (!failed.isEmpty()) {
-                context.out()
-                        .warn(
-                                Risks.named(List.copyOf(failed.keySet()))
-                                        + ": the SSH key of "
-                                        + operator.name()
-                                        + " is not there ("
-                                        + failed.values().iterator().next().getMessage()
-                                        + "); the cluster's key is borrowed instead");
-            }
-        }
+        Issued admin =
+                lock.get(() -> {
+                    Issued issued = issue(operator, validity);
+                    cluster.markShared();
+                    var keys = new AdminKeys(cluster);
+                    keys.add(
+                            AdminKeys.Key.of(
+                                    serial(issued.certificate()),
+                                    operator.name(),
+                                    issued.certificate().getNotAfter().toInstant(),
+                                    key.publicLine()));
+
+                    Map<String, BeltException> failed =
+                            new KeyDelivery(context)
+                                    .deliver(running(keys.lacking(cluster.inventory().machines())));
+                    if (!failed.isEmpty()) {
+                        context.out()
+                                .warn(
+                                        Risks.named(List.copyOf(failed.keySet()))
+                                                + ": the SSH key of "
+                                                + operator.name()
+                                                + " is not there ("
+                                                + failed.values().iterator().next().getMessage()
+                                                + "); the cluster's key is borrowed instead");
+                    }
+                    return issued;
+                });
         folder.writeForAdmin(
-                issued.files(), key); // once the mirror has all that the folder begins with
+                admin.files(), key); // once the mirror has all that the folder begins with
         return new Made(folder.path(), folder.certificates());
     }
 
@@ -204,12 +207,13 @@ public final class Operators {
     /// Revokes certificates, and takes the SSH keys of all revoked ones from the machines.
     ///
     /// @throws BeltException.PartlyFailed naming the machines that still have such a key
-    public void revoke(List<OperatorSummary> certificates) throws InterruptedException {
-        revokeSerials(certificates.stream().map(OperatorSummary::serial).toList());
+    public void revoke(List<OperatorSummary> certificates, Exclusive lock)
+            throws InterruptedException {
+        revokeSerials(certificates.stream().map(OperatorSummary::serial).toList(), lock);
     }
 
     /// Certificates come first, since the lease may have to be waited for; but this folder's own is needed until the end.
-    private void revokeSerials(List<String> serials) throws InterruptedException {
+    private void revokeSerials(List<String> serials, Exclusive lock) throws InterruptedException {
         String own =
                 cluster.read("certs/cert.pem")
                         .map(text -> serial(Pem.certificates(text).getFirst()))
@@ -217,14 +221,14 @@ public final class Operators {
         serials.stream().filter(serial -> !serial.equals(own)).forEach(changes::revokeOperator);
         try {
             if (cluster.isShared()) {
-                takeKeys(serials);
+                takeKeys(serials, lock);
             }
         } finally {
             serials.stream().filter(own::equals).forEach(changes::revokeOperator);
         }
     }
 
-    private void takeKeys(List<String> serials) throws InterruptedException {
+    private void takeKeys(List<String> serials, Exclusive lock) throws InterruptedException {
         var keys = new AdminKeys(cluster);
         var ended = new HashSet<>(revoked());
         ended.addAll(serials);
@@ -232,9 +236,9 @@ public final class Operators {
                 && keys.outdated(cluster.inventory().machines()).isEmpty()) {
             return;
         }
-        try (ClusterLock lock = ClusterLock.takeToPlan(context, "operator revoke")) {
+        lock.run(() -> {
             keys.remove(ended);
-            lock.keysDelivered();
+
             Map<String, BeltException> failed =
                     new KeyDelivery(context)
                             .deliver(running(keys.outdated(cluster.inventory().machines())));
@@ -259,7 +263,7 @@ public final class Operators {
                         .withDetail(
                                 "the same command tries again, as does every command that changes machines");
             }
-        }
+        });
     }
 
     /// A certificate from its file.
@@ -283,13 +287,14 @@ public final class Operators {
     /// a new one.
     ///
     /// @param user the name in a new one
-    public void revoke(X509Certificate certificate, String user) throws InterruptedException {
+    public void revoke(X509Certificate certificate, String user, Exclusive lock)
+            throws InterruptedException {
         try {
             add(certificate, Operator.of(certificate));
         } catch (CertificateRejected e) {
             throw new BeltException.Bug("a certificate that was read is not an operator's", e);
         }
-        revokeSerials(List.of(serial(certificate)));
+        revokeSerials(List.of(serial(certificate)), lock);
         boolean own =
                 cluster.read("certs/cert.pem")
                         .map(text -> Pem.certificates(text).getFirst())

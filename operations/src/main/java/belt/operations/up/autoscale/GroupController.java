@@ -4,12 +4,12 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.access.mirror.FolderRefresh;
 import belt.operations.applications.group.GroupStatus;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
 import belt.operations.workspace.cluster.ClusterContext;
+import belt.operations.workspace.plan.Exclusive;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -46,14 +46,14 @@ public final class GroupController {
     }
 
     /// Until it is interrupted, or the cluster's folder is gone.
-    public void run() throws InterruptedException {
+    public void run(Exclusive lock) throws InterruptedException {
         Thread beat = Thread.ofVirtual().name("autoscale-status").start(board::beat);
         try {
             while (Files.isDirectory(context.cluster().folder())) {
                 context.interrupts().check();
                 long begun = System.nanoTime();
                 FolderRefresh.run(context, context.cluster());
-                if (!tryRound()) {
+                if (!tryRound(lock)) {
                     Duration pause =
                             Duration.ofNanos(
                                     Math.clamp(
@@ -69,9 +69,9 @@ public final class GroupController {
         }
     }
 
-    private boolean tryRound() throws InterruptedException {
+    private boolean tryRound(Exclusive lock) throws InterruptedException {
         try {
-            boolean changed = round();
+            boolean changed = round(lock);
             lastTrouble = "";
             return changed;
         } catch (BeltException e) { // no manager answers, or somebody else has the lock
@@ -84,11 +84,11 @@ public final class GroupController {
     }
 
     /// @return whether it took a step
-    boolean round() throws InterruptedException {
+    boolean round(Exclusive lock) throws InterruptedException {
         if (findNext(look(false)).isEmpty() && (resumed || findInterrupted().isEmpty())) {
             return false;
         }
-        try (var _ = ClusterLock.takeToPlan(context, "cluster autoscale")) {
+        return lock.get(() -> {
             Optional<Group> interrupted = findInterrupted();
             if (interrupted.isPresent()) {
                 var changes = new GroupChanges(context, progress, survey.vanished());
@@ -105,7 +105,7 @@ public final class GroupController {
                 take(step.get());
             }
             return step.isPresent();
-        }
+        });
     }
 
     /// A group with an open creation that may be continued now.

@@ -3,13 +3,13 @@ package belt.cli.command.compat.dockermachine;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.operations.Progress;
 import belt.operations.access.api.Endpoint;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.machines.machine.Cost;
 import belt.operations.machines.machine.HostRequirements;
 import belt.operations.machines.machine.MachineOperations;
@@ -267,34 +267,37 @@ final class Create implements Command {
         ClusterContext clusterContext = order.clusterContext();
         String name = order.name();
         call.out().line("Creating machine...");
-        try (var _ = call.interrupts().during("belt machine provision " + name);
-                var _ = ClusterLock.takeToPlan(clusterContext, "machine create");
-                Progress progress = call.progress("create")) {
-            progress.expect(1);
-            var outcomes =
-                    new MachineOperations(clusterContext, progress)
-                            .create(order.type().name(), order.desired());
-            OutcomeSummary.require(outcomes, "were not made");
-            List<Machine> made = OutcomeSummary.values(outcomes);
-            if (made.isEmpty()) {
-                throw new BeltException.OperationFailed(
-                        CoreProblem.INTERNAL, "the provider made no machine and said nothing");
-            }
-            if (call.has(bare)) {
-                progress.done(name, "made");
-                return;
-            }
-            call.out().line("Waiting for SSH to be available...");
-            call.out().line("Installing Docker...");
-            OutcomeSummary.require(
-                    new NodeProvisioning(clusterContext, progress)
-                            .withEngine(settings)
-                            .provision(made),
-                    "were made, but are no nodes yet");
-            call.out().line("Checking connection to Docker...");
-            new Endpoint(call.invocation(), clusterContext.cluster(), made.getFirst())
-                    .version(ANSWER);
-        }
+        LockedRun.toPlan(call, clusterContext, "machine create")
+                .continuedBy("belt machine provision " + name)
+                .run(() -> {
+                    try (Progress progress = call.progress("create")) {
+                        progress.expect(1);
+                        var outcomes =
+                                new MachineOperations(clusterContext, progress)
+                                        .create(order.type().name(), order.desired());
+                        OutcomeSummary.require(outcomes, "were not made");
+                        List<Machine> made = OutcomeSummary.values(outcomes);
+                        if (made.isEmpty()) {
+                            throw new BeltException.OperationFailed(
+                                    CoreProblem.INTERNAL,
+                                    "the provider made no machine and said nothing");
+                        }
+                        if (call.has(bare)) {
+                            progress.done(name, "made");
+                            return;
+                        }
+                        call.out().line("Waiting for SSH to be available...");
+                        call.out().line("Installing Docker...");
+                        OutcomeSummary.require(
+                                new NodeProvisioning(clusterContext, progress)
+                                        .withEngine(settings)
+                                        .provision(made),
+                                "were made, but are no nodes yet");
+                        call.out().line("Checking connection to Docker...");
+                        new Endpoint(call.invocation(), clusterContext.cluster(), made.getFirst())
+                                .version(ANSWER);
+                    }
+                });
         call.out().line("Docker is up and running!");
         call.out()
                 .line(

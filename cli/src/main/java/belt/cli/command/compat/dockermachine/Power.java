@@ -5,13 +5,13 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Exit;
 import belt.cli.command.Globals;
+import belt.cli.command.LockedRun;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
 import belt.core.Outcome;
 import belt.operations.Progress;
 import belt.operations.access.api.Managers;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.machine.MachineOperations;
 import belt.operations.machines.machine.OutcomeSummary;
@@ -123,17 +123,21 @@ final class Power implements Command {
             Call call, ClusterContext clusterContext, List<Machine> machines)
             throws InterruptedException {
         Managers managers = managers(call, clusterContext, machines);
-        try (var _ = call.interrupts().during(call.again());
-                var _ = ClusterLock.take(clusterContext, "machine " + change.word());
-                Progress progress = call.progress(change.word())) {
-            progress.expect(machines.size());
-            if (change.up()
-                    && machines.stream()
-                            .anyMatch(each -> Nodes.isNode(clusterContext.cluster(), each))) {
-                call.out().line("Waiting for SSH to be available...");
-            }
-            return new PowerRun(clusterContext, progress).run(change, machines, managers);
-        }
+        return LockedRun.of(call, clusterContext, "machine " + change.word())
+                .continuedBy(call.again())
+                .get(() -> {
+                    try (Progress progress = call.progress(change.word())) {
+                        progress.expect(machines.size());
+                        if (change.up()
+                                && machines.stream()
+                                        .anyMatch(each ->
+                                                Nodes.isNode(clusterContext.cluster(), each))) {
+                            call.out().line("Waiting for SSH to be available...");
+                        }
+                        return new PowerRun(clusterContext, progress)
+                                .run(change, machines, managers);
+                    }
+                });
     }
 
     /// Docker Machine asks no question here, so the effect on the cluster is only printed.

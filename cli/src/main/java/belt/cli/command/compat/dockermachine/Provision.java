@@ -7,7 +7,6 @@ import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.upgrade.Repair;
 import belt.operations.Progress;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.machines.machine.OutcomeSummary;
 import belt.operations.machines.node.EngineMove;
 import belt.operations.machines.node.NodeProvisioning;
@@ -61,6 +60,7 @@ final class Provision implements Command {
         var fleet = new Fleet(call);
         List<Machine> machines = fleet.named();
         ClusterContext clusterContext = fleet.clusterContext();
+        String verb = certificates ? "regenerate-certs" : "provision";
         return Execution.of(
                         call,
                         machines,
@@ -79,7 +79,7 @@ final class Provision implements Command {
                                                 "the", "operator's certificate", "a new one"));
                     }
                 })
-                .run(() -> {
+                .checking(() -> {
                     if (certificates && !call.has(force)) {
                         call.prompt()
                                 .confirm(
@@ -88,10 +88,10 @@ final class Provision implements Command {
                     if (certificates) {
                         call.out().line("Regenerating TLS certificates");
                     }
-                    String verb = certificates ? "regenerate-certs" : "provision";
-                    try (var _ = call.interrupts().during(call.again());
-                            var _ = ClusterLock.take(clusterContext, "machine " + verb);
-                            Progress progress = call.progress(verb)) {
+                })
+                .locking(clusterContext, "machine " + verb)
+                .run(() -> {
+                    try (Progress progress = call.progress(verb)) {
                         progress.expect(machines.size());
                         var work = new NodeProvisioning(clusterContext, progress);
                         if (certificates) {

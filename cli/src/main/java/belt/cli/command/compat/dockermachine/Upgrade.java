@@ -5,7 +5,6 @@ import belt.cli.command.Command;
 import belt.cli.command.Execution;
 import belt.cli.command.Spec;
 import belt.operations.Progress;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.access.ssh.ClusterSsh;
 import belt.operations.machines.machine.MachineOperations;
 import belt.operations.machines.machine.OutcomeSummary;
@@ -32,7 +31,7 @@ final class Upgrade implements Command {
     public int run(Call call) throws InterruptedException {
         var fleet = new Fleet(call);
         ClusterContext clusterContext = fleet.clusterContext();
-        String again = call.again();
+
         List<Machine> machines = fleet.refreshed(fleet.named());
         return Execution.of(
                         call,
@@ -40,12 +39,11 @@ final class Upgrade implements Command {
                         machine ->
                                 PlannedChange.update(
                                         "machine", machine.name(), "upgrade the engine"))
+                .locking(clusterContext, "machine upgrade")
                 .run(() -> {
-                    try (var scope = call.interrupts().during(again);
-                            var _ = ClusterLock.take(clusterContext, "machine upgrade");
-                            Progress progress = call.progress("upgrade")) {
+                    try (Progress progress = call.progress("upgrade")) {
                         for (Machine machine : machines) {
-                            scope.check();
+                            call.interrupts().check();
                             Machine running = started(call, clusterContext, progress, machine);
                             upgrade(call, clusterContext, running);
                             progress.done(machine.name(), "upgraded");

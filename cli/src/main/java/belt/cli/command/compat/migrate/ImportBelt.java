@@ -2,9 +2,9 @@ package belt.cli.command.compat.migrate;
 
 import belt.cli.command.Call;
 import belt.cli.command.Command;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Spec;
 import belt.core.BeltException;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.migration.ClusterImport;
 import belt.operations.workspace.migration.ImportProblem;
@@ -53,7 +53,7 @@ final class ImportBelt implements Command {
             Optional<ClusterContext> clusterContext = clusters.take(cluster);
             if (clusterContext.isPresent()) {
                 taken.put(cluster.name(), clusterContext.get());
-                machines(importReport, cluster, clusterContext.get());
+                machines(call, importReport, cluster, clusterContext.get());
             }
         }
         ClusterContext active = taken.get(old.active());
@@ -69,13 +69,17 @@ final class ImportBelt implements Command {
 
     /// 2016's `init` kept a Docker Machine folder in the cluster's.
     private static void machines(
-            ImportReport importReport, OldBelt.Cluster cluster, ClusterContext clusterContext)
+            Call call,
+            ImportReport importReport,
+            OldBelt.Cluster cluster,
+            ClusterContext clusterContext)
             throws InterruptedException {
         Path store = cluster.folder().resolve("machine");
         if (Files.isDirectory(store.resolve("machines"))) {
-            try (var _ = ClusterLock.takeToWrite(clusterContext, "import belt")) {
-                new MachineImport(clusterContext, importReport).take(MachineStore.open(store));
-            }
+            LockedRun.toPlan(call, clusterContext, "import belt")
+                    .run(() ->
+                            new MachineImport(clusterContext, importReport)
+                                    .take(MachineStore.open(store)));
         }
     }
 

@@ -3,8 +3,8 @@ package belt.cli.command.compat.migrate;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Spec;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.migration.ImportReport;
 import belt.operations.workspace.migration.MachineConfig;
@@ -44,9 +44,8 @@ final class ImportDockerMachine implements Command {
                     ClusterContext clusterContext =
                             ClusterContext.of(call.invocation(), ImportTarget.of(call));
                     var importReport = new ImportReport();
-                    try (var _ = ClusterLock.take(clusterContext, "import docker-machine")) {
-                        new MachineImport(clusterContext, importReport).take(store);
-                    }
+                    LockedRun.of(call, clusterContext, "import docker-machine")
+                            .run(() -> new MachineImport(clusterContext, importReport).take(store));
                     int exit = ImportTable.print(call, importReport);
                     if (importReport.count("machine") > 0) {
                         call.out().next("belt machine ls");

@@ -3,10 +3,10 @@ package belt.cli.command.compat.migrate;
 import belt.cli.command.Call;
 import belt.cli.command.Command;
 import belt.cli.command.Execution;
+import belt.cli.command.LockedRun;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.cli.command.compat.gateway.DiscoveryOptions;
-import belt.operations.access.mirror.ClusterLock;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.discovery.HostPort;
 import belt.operations.workspace.migration.ImportReport;
@@ -55,9 +55,10 @@ final class ImportSwarm implements Command {
                     ClusterContext clusterContext =
                             ClusterContext.of(call.invocation(), ImportTarget.of(call));
                     var report = new ImportReport();
-                    try (var _ = ClusterLock.take(clusterContext, "import swarm")) {
-                        new SwarmImport(clusterContext, report).take(engines, call.get(user));
-                    }
+                    LockedRun.of(call, clusterContext, "import swarm")
+                            .run(() ->
+                                    new SwarmImport(clusterContext, report)
+                                            .take(engines, call.get(user)));
                     int exit = ImportTable.print(call, report);
                     if (report.count("machine") > 0) {
                         call.out().next("belt machine provision");

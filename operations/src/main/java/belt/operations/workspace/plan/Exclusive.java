@@ -1,0 +1,24 @@
+package belt.operations.workspace.plan;
+
+/// Runs work under the cluster's lock. The command runner provides it to operations that need the
+/// lock only for some of their work.
+public interface Exclusive {
+    @FunctionalInterface
+    interface Section<T> {
+        T run() throws InterruptedException;
+    }
+
+    @FunctionalInterface
+    interface Action {
+        void run() throws InterruptedException;
+    }
+
+    <T> T get(Section<T> work) throws InterruptedException;
+
+    default void run(Action work) throws InterruptedException {
+        get(() -> {
+            work.run();
+            return true;
+        });
+    }
+}
