@@ -9,12 +9,11 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import belt.cli.fixture.CrossesBoundaries;
-import belt.client.ClusterClient;
+import belt.client.ChangePolicy;
 import belt.core.testkit.ArchitectureContract;
-import belt.operations.access.api.ApiChanges;
+import belt.operations.access.api.Apis;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Which package may import which, on the operator's side (docs/design/build.md). beltd's side has its own in
@@ -127,77 +126,31 @@ class ArchitectureTest extends ArchitectureContract {
                                 .check(main()));
     }
 
-    /// Methods of the client that only read and may be called anywhere. All others change something: only
-    /// {@link ApiChanges} calls them, which checks whether that is allowed.
-    private static final Set<String> QUESTIONS =
-            Set.of(
-                    "of",
-                    "orElse",
-                    "place",
-                    "ping",
-                    "info",
-                    "hasImage",
-                    "usage",
-                    "scaling",
-                    "images",
-                    "version",
-                    "node",
-                    "networkFacts",
-                    "probePaths",
-                    "probeWays",
-                    "watchDrops",
-                    "serviceForwarding",
-                    "unitLog",
-                    "cluster",
-                    "tokens",
-                    "waiting",
-                    "operators",
-                    "mirror",
-                    "rootPem",
-                    "hasContent",
-                    "claims",
-                    "disk",
-                    "reportedVolumes",
-                    "surveyVolumes",
-                    "findTrial",
-                    "volumeBackups",
-                    "findVolume",
-                    "containersWith",
-                    "backup",
-                    "nodes",
-                    "requireNode",
-                    "services",
-                    "requireService",
-                    "findService",
-                    "serviceDocument",
-                    "placement",
-                    "balance",
-                    "overview",
-                    "report",
-                    "history",
-                    "events",
-                    "distribution",
-                    "networks",
-                    "files",
-                    "tasks",
-                    "requireTask",
-                    "serviceLogs",
-                    "taskLogs",
-                    "close");
-
+    /// `ApiRequests` refuses the changes of a read-only client, and `Apis` makes the clients of a plan read-only.
     @Test
-    void changesOfAClusterGoThroughOneClass() {
+    void noChangeOfAClusterBypassesThePolicy() {
         noClasses()
                 .that()
-                .resideInAnyPackage("belt.cli..", "belt.operations..")
-                .and(not(type(ApiChanges.class)))
+                .haveNameNotMatching("belt\\.client\\.(ApiRequests|Wire)")
                 .should()
-                .callMethodWhere(
+                .accessTargetWhere(
                         describe(
-                                "the method changes something",
-                                call ->
-                                        call.getTargetOwner().isEquivalentTo(ClusterClient.class)
-                                                && !QUESTIONS.contains(call.getName())))
+                                "it sends a request",
+                                access ->
+                                        access.getTargetOwner().getName().equals("belt.client.Wire")
+                                                && !access.getName().equals("<init>")))
+                .check(main());
+        noClasses()
+                .that(not(type(Apis.class)))
+                .and()
+                .resideOutsideOfPackage("belt.client")
+                .should()
+                .accessTargetWhere(
+                        describe(
+                                "it can allow changes",
+                                access ->
+                                        access.getTargetOwner().isEquivalentTo(ChangePolicy.class)
+                                                && !access.getName().equals("READ_ONLY")))
                 .check(main());
     }
 

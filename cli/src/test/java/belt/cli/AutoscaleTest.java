@@ -40,7 +40,8 @@ class AutoscaleTest {
             nodes.tasks().running().forEach(task -> task.use(0, 20 << 20));
             nodes.awaitRunning("shop_web", 4);
             run.belt(0, "undo", "-y");
-            assertThat(nodes.api().requireService("shop_web").labels()).doesNotContainKey("team");
+            assertThat(nodes.api().services().require("shop_web").labels())
+                    .doesNotContainKey("team");
 
             run.belt(0, "top");
             assertThat(run.out).containsPattern("shop_web\t4\t0.00\t40MiB\t2 to 4");
@@ -57,7 +58,7 @@ class AutoscaleTest {
             assertThat(run.out).contains("nothing to do");
             deploy(run, 0, FILE.replace("hello", "hello:2"));
             assertThat(run.out + run.err).doesNotContain("replicas");
-            assertThat(nodes.api().requireService("shop_web").desired()).isEqualTo(4);
+            assertThat(nodes.api().services().require("shop_web").desired()).isEqualTo(4);
 
             run.belt(2, "service", "scale", "shop_web=9");
             assertThat(run.err)
@@ -90,7 +91,7 @@ class AutoscaleTest {
                     "belt.autoscale.cpus=70%",
                     "hello");
             assertThat(run.err).contains("neither a reservation nor a limit");
-            assertThat(world.served().nodes().api().services()).isEmpty();
+            assertThat(world.served().nodes().api().services().list()).isEmpty();
         }
     }
 }

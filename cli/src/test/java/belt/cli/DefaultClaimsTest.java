@@ -64,12 +64,13 @@ class DefaultClaimsTest {
     }
 
     private String holder() {
-        return nodes.api().claims().getFirst().hostname();
+        return nodes.api().volumes().claims().getFirst().hostname();
     }
 
     private String nodeOf(String service) {
         return nodes.api()
-                .requireNode(nodes.awaitRunning(service, 1).getFirst().nodeId())
+                .nodes()
+                .require(nodes.awaitRunning(service, 1).getFirst().nodeId())
                 .hostname();
     }
 
@@ -84,12 +85,12 @@ class DefaultClaimsTest {
         assertThat(run.out).contains("stop-first instead of start-first");
         belt(2, "service update --label-add belt.claims.overlap=a/b shop_db");
         deploy(0, DB.formatted("x-belt: {claim: false}"), "");
-        assertThat(nodes.api().claims()).isEmpty();
+        assertThat(nodes.api().volumes().claims()).isEmpty();
         deploy(0, DB.formatted(""), "");
         belt(0, "stack rm -y shop");
         assertThat(holder()).isEqualTo(node);
         deploy(0, DB.formatted("x-belt: {claim: false}"), "");
-        assertThat(nodes.api().claims()).isEmpty();
+        assertThat(nodes.api().volumes().claims()).isEmpty();
     }
 
     @Test
@@ -144,7 +145,7 @@ class DefaultClaimsTest {
     void aLateClaimWithTwoCopiesChangesNothing() throws IOException {
         deploy(0, SHARED.formatted("node.role==manager", "node.role==worker", ""), "");
         assertThat(run.err).contains("no single node can run shop_a, shop_b");
-        JsonObject before = nodes.api().requireService("shop_a").spec();
+        JsonObject before = nodes.api().services().require("shop_a").spec();
         for (String options : List.of("--plan", "")) {
             deploy(10, SHARED.formatted("", "", "x-belt: {claim: true}"), options);
             assertThat(run.err)
@@ -154,8 +155,8 @@ class DefaultClaimsTest {
                             "belt volume move --no-copy shop_data NODE");
         }
         belt(10, "service update --label-add belt.claims=shop_data shop_a");
-        assertThat(nodes.api().requireService("shop_a").spec()).isEqualTo(before);
-        assertThat(nodes.api().claims()).isEmpty();
+        assertThat(nodes.api().services().require("shop_a").spec()).isEqualTo(before);
+        assertThat(nodes.api().volumes().claims()).isEmpty();
     }
 
     @Test
@@ -179,6 +180,7 @@ class DefaultClaimsTest {
         VolumeIdentity claimed = VolumeIdentity.create();
         joinHolder(new LocalVolume("data", false, claimed.nextCopy(), false));
         nodes.api()
+                .volumes()
                 .putClaims(
                         List.of(
                                 new ClaimChange(
@@ -187,7 +189,7 @@ class DefaultClaimsTest {
                 0,
                 "service create -d --name db --label belt.claims=data --label belt.claims.default=data --mount source=data,target=/data db");
         belt(0, "node rm -y --force --accept-risk data-loss " + lost.name());
-        assertThat(nodes.api().claims().getFirst().identity()).isEqualTo(claimed);
+        assertThat(nodes.api().volumes().claims().getFirst().identity()).isEqualTo(claimed);
         belt(0, "why db");
         assertThat(run.out + run.err).contains("belt volume move --no-copy data holder");
     }
@@ -207,6 +209,7 @@ class DefaultClaimsTest {
     void aReplacedCopyOnAReturnedNodeIsListed() {
         joinHolder(new LocalVolume("data", false, VolumeIdentity.create(), true));
         nodes.api()
+                .volumes()
                 .putClaims(
                         List.of(
                                 new ClaimChange(
@@ -228,7 +231,7 @@ class DefaultClaimsTest {
         holder.join(nodes.leader(), nodes.workerToken());
         Await.until(
                 "the copy is reported",
-                () -> nodes.api().reportedVolumes(),
+                () -> nodes.api().volumes().reported(),
                 reports -> reports.containsValue(held));
     }
 }

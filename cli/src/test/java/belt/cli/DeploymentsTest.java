@@ -52,11 +52,11 @@ class DeploymentsTest {
     }
 
     private List<String> services() {
-        return nodes.api().services().stream().map(ServiceSummary::name).toList();
+        return nodes.api().services().list().stream().map(ServiceSummary::name).toList();
     }
 
     private List<String> files(SharedFile.Kind kind) {
-        return nodes.api().files(kind).stream().map(SharedFile::name).toList();
+        return nodes.api().files().list(kind).stream().map(SharedFile::name).toList();
     }
 
     @Test
@@ -98,7 +98,7 @@ class DeploymentsTest {
         assertThat(run.err).contains("0 of 0 tasks running");
         Await.until(
                 "it has ended",
-                () -> nodes.api().tasks(Map.of()).getFirst().state().word(),
+                () -> nodes.api().tasks().list(Map.of()).getFirst().state().word(),
                 "complete"::equals);
         run.belt(0, "service", "update", "--label-add", "a=b", "shop_once");
         assertThat(run.err).contains("0 of 1 tasks running, 1 completed");
@@ -186,7 +186,7 @@ class DeploymentsTest {
         String file =
                 "services: {db: {image: hello, QUICK, volumes: ['data:/data']}}\nvolumes: {data: {%s}}";
         deploy(0, file.formatted("x-belt: {claim: false}"));
-        assertThat(nodes.api().claims()).isEmpty();
+        assertThat(nodes.api().volumes().claims()).isEmpty();
         deploy(0, file.formatted("x-belt: {claim: true}"));
 
         assertThat(nodes.tasks().all()).hasSize(1);
@@ -212,7 +212,7 @@ class DeploymentsTest {
                 volumes: {data: {x-belt: {claim: true}}, plain: {x-belt: {claim: false}}}
                 """
                         .formatted(QUICK));
-        String holder = nodes.api().claims().getFirst().hostname();
+        String holder = nodes.api().volumes().claims().getFirst().hostname();
         String other = nodes.addWorker().name();
         nodes.awaitReady();
 

@@ -27,7 +27,7 @@ class EventsTest {
             try (var threads = Executors.newFixedThreadPool(16)) {
                 for (int i = 0; i < 1001; i++) {
                     JsonObject spec = JsonObject.empty().put("c" + i, "Name").put("eA==", "Data");
-                    threads.execute(() -> api.createFile(SharedFile.Kind.CONFIG, spec));
+                    threads.execute(() -> api.files().create(SharedFile.Kind.CONFIG, spec));
                 }
             }
             run.belt(0, "events", "--since", "1h", "--until", "0s");

@@ -60,7 +60,7 @@ class GroupsTest {
         String text =
                 "{machines: [{name: 'pool[1:9]', provider: booting, size: 1gb, min: %d, max: %d, labels: {tier: web}}], autoscale: {budget: none}}"
                         .formatted(min, max);
-        cluster.api().changeCluster(spec -> spec.put(text, "Labels", GroupLabels.RULES));
+        cluster.api().cluster().change(spec -> spec.put(text, "Labels", GroupLabels.RULES));
     }
 
     /// Makes workers as an operator does, without the group's labels.
@@ -230,7 +230,7 @@ class GroupsTest {
         TestNode withData = restartWith("pool1", machine -> machine.holding(() -> UPLOADS));
         cluster.await(
                 "its report",
-                () -> UPLOADS.equals(cluster.api().reportedVolumes().get(withData.id())));
+                () -> UPLOADS.equals(cluster.api().volumes().reported().get(withData.id())));
         withData.powerOff();
         running.start();
         awaitLater("pool1 is dead, and stays: it holds volume uploads");
@@ -242,7 +242,7 @@ class GroupsTest {
         cluster.await("a fourth boot", () -> guests.boots().size() == 4);
         awaitLabelled("pool2");
 
-        cluster.api().removeNode("pool3", true);
+        cluster.api().nodes().remove("pool3", true);
         awaitLater("pool3 is dead, and stays: it is no longer a node");
         awaitLabelled("pool4");
         assertThat(guests.names()).containsExactly("pool1", "pool2", "pool3", "pool4");

@@ -150,8 +150,8 @@ final class HostedCluster implements AutoCloseable {
 
     /// Makes the service `web` anew, with a running task on every node.
     void deploy(String options) {
-        if (api().findService("web").isPresent()) {
-            api().removeService("web");
+        if (api().services().find("web").isPresent()) {
+            api().services().remove("web");
         }
         await("the end of web", () -> hosts.nodes().tasks().running().isEmpty());
         belt("service create -d --name web --replicas 5 " + options + " hello");
@@ -163,7 +163,7 @@ final class HostedCluster implements AutoCloseable {
         var names = new HashMap<String, String>();
         nodes().forEach(node -> names.put(node.id(), node.hostname()));
         var tasks = new HashMap<String, String>();
-        api().tasks(Map.of()).stream()
+        api().tasks().list(Map.of()).stream()
                 .filter(TaskSummary::running)
                 .filter(task -> names.containsKey(task.nodeId()))
                 .forEach(task -> tasks.put(task.id(), names.get(task.nodeId())));
@@ -176,11 +176,11 @@ final class HostedCluster implements AutoCloseable {
     }
 
     List<NodeSummary> nodes() {
-        return api().nodes();
+        return api().nodes().list();
     }
 
     NodeSummary node(String name) {
-        return api().requireNode(name);
+        return api().nodes().require(name);
     }
 
     Map<String, String> labels(String node) {
@@ -218,7 +218,7 @@ final class HostedCluster implements AutoCloseable {
     /// The records of operations that have not ended, by their numbers.
     Map<String, String> openOperations() {
         var open = new HashMap<String, String>();
-        JsonObject spec = api().cluster().object("Spec");
+        JsonObject spec = api().cluster().inspect().object("Spec");
         spec.textMap("Labels")
                 .forEach((label, record) -> {
                     if (label.startsWith(ClusterOperation.LABEL)

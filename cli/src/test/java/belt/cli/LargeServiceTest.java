@@ -42,7 +42,8 @@ class LargeServiceTest {
                                             Duration.ofMillis(20),
                                             () ->
                                                     api
-                                                            .tasks(
+                                                            .tasks()
+                                                            .list(
                                                                     Map.of(
                                                                             "service",
                                                                             List.of("web")),

@@ -82,7 +82,7 @@ class ManagerUpgradeTest {
         shared.use(cluster -> {
             String worker = cluster.workers().getFirst();
             ClusterClient client = cluster.api(worker).orElse(cluster::api);
-            assertThat(client.nodes()).hasSize(5);
+            assertThat(client.nodes().list()).hasSize(5);
             assertThat(client.ping().manager()).isFalse();
         });
     }

@@ -89,7 +89,8 @@ class NodeDrainTest {
                             new Change("POST /nodes/ID/update", 1),
                             () ->
                                     cluster.api()
-                                            .changeNode(
+                                            .nodes()
+                                            .change(
                                                     other,
                                                     spec -> spec.put("pause", "Availability")));
             assertThat(cluster.belt(10, "node drain " + worker).err)

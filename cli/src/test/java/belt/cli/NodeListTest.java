@@ -34,7 +34,7 @@ class NodeListTest {
                         })
                         .heartbeat(Duration.ofMinutes(1))
                         .start();
-        cluster.api().changeNode("node2", spec -> spec.put("a", "Labels", "rack"));
+        cluster.api().nodes().change("node2", spec -> spec.put("a", "Labels", "rack"));
     }
 
     @AfterAll
@@ -48,11 +48,11 @@ class NodeListTest {
         Await.until(
                 "no node changes between the two reads",
                 () ->
-                        api.nodes().stream()
-                                .filter(node -> !node.equals(api.requireNode(node.id())))
+                        api.nodes().list().stream()
+                                .filter(node -> !node.equals(api.nodes().require(node.id())))
                                 .toList(),
                 List::isEmpty);
-        assertThat(api.nodes())
+        assertThat(api.nodes().list())
                 .hasSize(5)
                 .allMatch(node -> node.document().has("Description", "TLSInfo", "TrustRoot"));
     }

@@ -67,7 +67,8 @@ class OpCommandsTest {
 
             assertThat(cluster.belt("op cancel service/web").err)
                     .contains("belt op attach service/web");
-            assertThat(cluster.api().requireService("web").updateState()).startsWith("rollback");
+            assertThat(cluster.api().services().require("web").updateState())
+                    .startsWith("rollback");
             cluster.await(
                     "the way back", () -> images(cluster).equals(Collections.nCopies(5, "hello")));
             cluster.belt("service rm web");
@@ -135,7 +136,7 @@ class OpCommandsTest {
     }
 
     private static List<String> images(HostedCluster cluster) {
-        return cluster.api().tasks(Map.of()).stream()
+        return cluster.api().tasks().list(Map.of()).stream()
                 .filter(TaskSummary::running)
                 .map(TaskSummary::image)
                 .toList();

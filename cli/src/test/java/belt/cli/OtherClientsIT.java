@@ -80,13 +80,13 @@ class OtherClientsIT {
         assertThat(before).containsKey("shop_data-backup");
         assertThat(run(DEPLOY)).contains("kept belt's labels belt.claims");
         assertThat(specs()).isEqualTo(before);
-        assertThat(cluster.api().requireService("shop_report").awaitsFirstRun()).isTrue();
+        assertThat(cluster.api().services().require("shop_report").awaitsFirstRun()).isTrue();
         assertThat(run("docker stack services shop")).contains("shop_data-backup");
     }
 
     private void dockerPyKeepsLabels() throws Exception {
         cluster.belt("node update --label-add belt.builder=true --label-add old=1 node4");
-        cluster.api().setClusterLabel(GroupLabels.RULES, "{}");
+        cluster.api().cluster().setLabel(GroupLabels.RULES, "{}");
         run(
                 """
                 /usr/bin/python3 - <<'END'
@@ -99,13 +99,14 @@ class OtherClientsIT {
                 client.services.get("shop_db").update(labels={"com.docker.stack.namespace": "shop", "belt.claims": "more"})
                 END
                 """);
-        assertThat(cluster.api().cluster().textMap("Spec", "Labels"))
+        assertThat(cluster.api().cluster().inspect().textMap("Spec", "Labels"))
                 .containsKeys("team", GroupLabels.RULES);
         assertThat(cluster.labels("node4")).containsOnlyKeys("team", "belt.builder");
         assertThat(labels("shop_web")).containsKeys("belt.route.1.host", "belt.autoscale.max");
         assertThat(
                         cluster.api()
-                                .requireService("shop_web")
+                                .services()
+                                .require("shop_web")
                                 .spec()
                                 .number("Mode", "Replicated", "Replicas"))
                 .isEqualTo(2);
@@ -142,11 +143,11 @@ class OtherClientsIT {
     }
 
     private Map<String, String> labels(String service) {
-        return cluster.api().requireService(service).labels();
+        return cluster.api().services().require(service).labels();
     }
 
     private Map<String, String> specs() {
-        return cluster.api().services().stream()
+        return cluster.api().services().list().stream()
                 .filter(each -> each.name().startsWith("shop_"))
                 .collect(Collectors.toMap(ServiceSummary::name, each -> each.spec().toString()));
     }

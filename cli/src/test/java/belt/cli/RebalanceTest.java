@@ -34,7 +34,7 @@ class RebalanceTest {
                     .allMatch(line -> line.matches("~ task shop_web.[34] +node1 → node2"));
             assertThat(run.err).contains("shop_db stays: it may have data in shop_data");
             run.belt(0, "rebalance", "-y");
-            String second = nodes.api().requireNode("node2").id();
+            String second = nodes.api().nodes().require("node2").id();
             assertThat(nodes.awaitRunning("shop_web", 4))
                     .filteredOn(task -> task.nodeId().equals(second))
                     .hasSize(2);

@@ -39,9 +39,9 @@ class RelocationTest {
     }
 
     private static void clear(HostedCluster cluster) {
-        cluster.api().services().forEach(each -> cluster.api().removeService(each.id()));
+        cluster.api().services().list().forEach(each -> cluster.api().services().remove(each.id()));
         cluster.await("no task", () -> cluster.tasks().isEmpty());
-        cluster.api().claims().forEach(cluster.api()::removeClaim);
+        cluster.api().volumes().claims().forEach(cluster.api().volumes()::removeClaim);
     }
 
     private static String deploy(HostedCluster cluster, String service) {
@@ -54,7 +54,7 @@ class RelocationTest {
         cluster.await(
                 "its tasks",
                 () ->
-                        cluster.api().services().stream()
+                        cluster.api().services().list().stream()
                                 .allMatch(each -> each.running() > 0 && each.missing() == 0));
         return Collections.min(cluster.tasks().values());
     }
@@ -137,7 +137,8 @@ class RelocationTest {
                     assertAsks(cluster, replace, node);
                     cluster.belt("service scale -d shop_db=0");
                     cluster.await(
-                            "no record of a task", () -> cluster.api().tasks(Map.of()).isEmpty());
+                            "no record of a task",
+                            () -> cluster.api().tasks().list(Map.of()).isEmpty());
                     assertAsks(cluster, replace, node);
                     cluster.belt("node update --label-rm disk " + node);
                 });
@@ -360,7 +361,7 @@ class RelocationTest {
                             "node replace NODE " + cluster.spare(),
                             "swarm leave NODE",
                             "rm NODE")) {
-                String node = cluster.api().claims().getFirst().hostname();
+                String node = cluster.api().volumes().claims().getFirst().hostname();
                 String line = command.replace("NODE", node);
                 if (command.startsWith("rm")) {
                     cluster.belt("service update --constraint-rm node.role==worker shop_db");
@@ -368,7 +369,7 @@ class RelocationTest {
                 assertAsks(cluster, line, node);
                 assertThat(cluster.belt(10, line).err).contains("--move-volumes");
                 cluster.belt(line + " --accept-risk data-loss");
-                String next = cluster.api().claims().getFirst().hostname();
+                String next = cluster.api().volumes().claims().getFirst().hostname();
                 assertThat(next).isNotEqualTo(node);
                 cluster.await("the task on " + next, () -> cluster.tasks().containsValue(next));
             }
@@ -403,7 +404,7 @@ class RelocationTest {
                     .containsPattern("\\+ claim +rows")
                     .containsPattern("\\+ claim +shop_data");
             cluster.belt("up both.yaml");
-            assertThat(cluster.api().claims())
+            assertThat(cluster.api().volumes().claims())
                     .extracting(ClaimSummary::volume)
                     .containsExactly("rows", "shop_data");
             assertThat(cluster.belt("up both.yaml").out).contains("nothing to do");
@@ -411,11 +412,12 @@ class RelocationTest {
             write(cluster, "both.yaml", file.replace("EXTRA", "constraints: [node.role==manager]"));
             assertThat(cluster.belt(10, "up both.yaml").err).contains("belt volume move rows");
             cluster.belt("up --accept-risk data-loss both.yaml");
-            assertThat(cluster.api().claims().getFirst().hostname()).isIn(cluster.managers());
+            assertThat(cluster.api().volumes().claims().getFirst().hostname())
+                    .isIn(cluster.managers());
 
             write(cluster, "both.yaml", file.replace("EXTRA", "labels: {belt.claims: ''}"));
             cluster.belt("up both.yaml");
-            assertThat(cluster.api().claims())
+            assertThat(cluster.api().volumes().claims())
                     .extracting(ClaimSummary::volume)
                     .containsExactly("shop_data");
             clear(cluster);

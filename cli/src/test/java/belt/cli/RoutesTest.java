@@ -43,7 +43,9 @@ class RoutesTest {
     }
 
     private List<String> services() {
-        return world.served().nodes().api().services().stream().map(ServiceSummary::name).toList();
+        return world.served().nodes().api().services().list().stream()
+                .map(ServiceSummary::name)
+                .toList();
     }
 
     @Test

@@ -7,9 +7,12 @@ import belt.cli.fake.ServedCluster;
 import belt.cli.term.Io;
 import belt.cli.term.TerminalPrompt;
 import belt.cli.term.Terminals;
+import belt.client.ChangePolicy;
 import belt.client.ClusterClient;
 import belt.client.Credentials;
 import belt.client.SharedFile;
+import belt.client.link.Patience;
+import belt.client.link.Route;
 import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.core.StopRequest;
@@ -143,7 +146,7 @@ class SharedFolderTest {
     void aSecondCommandWaitsForTheFirst() throws Exception {
         create(owner, "w1");
         BeltRun ada = admin("ada");
-        api.leaseMirror("other", "", "bob@laptop", "upgrade", MINUTE);
+        api.mirror().lease("other", "", "bob@laptop", "upgrade", MINUTE);
 
         ada.belt(6, "create", "512mb", "w2", "--bare", "--timeout", "1s");
         assertThat(ada.err).contains("state.leased", "'upgrade' of bob@laptop");
@@ -155,7 +158,7 @@ class SharedFolderTest {
                 () ->
                         ada.errSoFar().contains("waiting: cluster demo")
                                 && !ada.errSoFar().contains("state.leased"));
-        api.writeMirror("other", Duration.ZERO, Map.of());
+        api.mirror().write("other", Duration.ZERO, Map.of());
         waiting.get();
         assertThat(recorded("ada")).contains("w2");
     }
@@ -180,20 +183,24 @@ class SharedFolderTest {
     @Test
     void theLeaseOfAKilledCommandEndsAtOnceForItsFolderAndByItselfForOthers() throws Exception {
         create(owner, "w1");
-        api.leaseMirror("killed", "", "me", "create", MINUTE);
+        api.mirror().lease("killed", "", "me", "create", MINUTE);
         Files.writeString(state("owner").resolve("lease"), "killed\n");
 
         owner.belt(0, "create", "512mb", "w2", "--bare", "--timeout", "1s");
         assertThat(state("owner").resolve("lease")).doesNotExist();
 
         assertThat(
-                        api.leaseMirror("killed too", "", "me", "create", Duration.ofSeconds(1))
+                        api.mirror()
+                                .lease("killed too", "", "me", "create", Duration.ofSeconds(1))
                                 .granted())
                 .isTrue();
         create(admin("ada"), "w3");
         assertThatThrownBy(() ->
-                        api.writeMirror(
-                                "killed too", MINUTE, Map.of("open-1", Bytes.of(new byte[1]))))
+                        api.mirror()
+                                .write(
+                                        "killed too",
+                                        MINUTE,
+                                        Map.of("open-1", Bytes.of(new byte[1]))))
                 .isInstanceOf(BeltException.Conflict.class);
     }
 
@@ -275,23 +282,25 @@ class SharedFolderTest {
         operator("ci", OperatorRole.DEPLOY);
         String id = served.nodes().store().read(view -> view.files().iterator().next().id());
 
-        assertThat(api.files(SharedFile.Kind.SECRET)).isEmpty();
-        assertThatThrownBy(() -> api.removeFile(SharedFile.Kind.SECRET, id))
+        assertThat(api.files().list(SharedFile.Kind.SECRET)).isEmpty();
+        assertThatThrownBy(() -> api.files().remove(SharedFile.Kind.SECRET, id))
                 .isInstanceOf(BeltException.NotFound.class);
-        assertThatThrownBy(() -> api.removeFile(SharedFile.Kind.SECRET, ".mirror/open-head"))
+        assertThatThrownBy(() -> api.files().remove(SharedFile.Kind.SECRET, ".mirror/open-head"))
                 .isInstanceOf(BeltException.NotFound.class);
         try (var ci =
                 ClusterClient.of(
                         Credentials.read(state("ci").resolve("certs")),
                         "127.99.0.1",
                         served.port(),
-                        MINUTE)) {
-            assertThat(ci.mirror(List.of("open"), 0).versions().keySet())
+                        Route.DIRECT,
+                        Patience.of(MINUTE, MINUTE),
+                        ChangePolicy.allowedFor(""))) {
+            assertThat(ci.mirror().read(List.of("open"), 0).versions().keySet())
                     .isNotEmpty()
                     .allMatch(name -> name.startsWith("open-"));
-            assertThatThrownBy(() -> ci.mirror(List.of("keys"), 0))
+            assertThatThrownBy(() -> ci.mirror().read(List.of("keys"), 0))
                     .hasMessageContaining("needs the role admin");
-            assertThatThrownBy(() -> ci.leaseMirror("ci", "", "ci", "rm", MINUTE))
+            assertThatThrownBy(() -> ci.mirror().lease("ci", "", "ci", "rm", MINUTE))
                     .hasMessageContaining("needs the role admin");
         }
     }
@@ -360,12 +369,13 @@ class SharedFolderTest {
             Invocation invocation = invocation("owner", connections);
             ClusterContext context = ClusterContext.of(invocation, invocation.cluster());
             ClusterLock lock = ClusterLock.take(context, "test");
-            api.leaseMirror(
-                    "other",
-                    Files.readString(state("owner").resolve("lease")).strip(),
-                    "bob@laptop",
-                    "up",
-                    MINUTE);
+            api.mirror()
+                    .lease(
+                            "other",
+                            Files.readString(state("owner").resolve("lease")).strip(),
+                            "bob@laptop",
+                            "up",
+                            MINUTE);
             context.cluster().inventory().remove(List.of("w1"));
 
             Await.until("the work is to stop", () -> context.interrupts().requested());
@@ -374,7 +384,7 @@ class SharedFolderTest {
                     .isInstanceOf(BeltException.Conflict.class)
                     .hasMessageContaining("'up' of bob@laptop");
             assertThat(MirroredFolder.fetch(api).machines()).contains("w1");
-            api.writeMirror("other", Duration.ZERO, Map.of());
+            api.mirror().write("other", Duration.ZERO, Map.of());
         }
         remove(0, owner, "w1");
         assertThat(MirroredFolder.fetch(api).machines()).containsExactly("node1");

@@ -32,7 +32,7 @@ class SpotNoticeTest {
             run.belt(0, "service", "create", "-d", "--name", "web", "--replicas", "2", "hello");
             nodes.awaitRunning("web", 2);
             Await.until("the node asks", metadata::questions, count -> count > 0);
-            assertThat(nodes.api().requireNode("node2").availability()).isEqualTo("active");
+            assertThat(nodes.api().nodes().require("node2").availability()).isEqualTo("active");
 
             metadata.announce("{\"action\": \"terminate\", \"time\": \"2026-05-04T10:02:00Z\"}");
             Await.until(
@@ -50,7 +50,8 @@ class SpotNoticeTest {
             run.belt(0, "node", "update", "--availability", "active", "node2");
             assertThat(
                             nodes.api()
-                                    .requireNode("node2")
+                                    .nodes()
+                                    .require("node2")
                                     .document()
                                     .has("Spec", "Labels", SpotLabels.DRAIN_REASON))
                     .isFalse();

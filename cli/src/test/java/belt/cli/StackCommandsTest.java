@@ -67,8 +67,10 @@ class StackCommandsTest {
         run.belt(2, "stack", "deploy", "-c", "shop.yaml", "shop");
         assertThat(run.err).contains("rpc error", "what this run had made was taken away again");
         assertThat(history()).containsExactly("create shop_default", "remove shop_default");
-        assertThat(api.services()).isEmpty();
-        assertThat(api.networks()).extracting(NetworkSummary::name).doesNotContain("shop_default");
+        assertThat(api.services().list()).isEmpty();
+        assertThat(api.networks().list())
+                .extracting(NetworkSummary::name)
+                .doesNotContain("shop_default");
     }
 
     @Test
@@ -83,7 +85,7 @@ class StackCommandsTest {
         run.belt(5, "stack", "ps", "olt");
         assertThat(run.err).contains("nothing is in a stack olt", "old");
         run.belt(0, "stack", "rm", "old");
-        assertThat(api.services()).extracting(ServiceSummary::name).containsExactly("db");
+        assertThat(api.services().list()).extracting(ServiceSummary::name).containsExactly("db");
     }
 
     @Test
@@ -114,7 +116,11 @@ class StackCommandsTest {
                     folder.resolve("shop.yaml"),
                     "services: {api: {image: hello, command: " + words + "}}\n");
             run.belt(0, "stack", "deploy", "-d", "-c", "shop.yaml", "shop");
-            assertThat(api.requireService("shop_api").spec().texts(ServiceField.container("Args")))
+            assertThat(
+                            api.services()
+                                    .require("shop_api")
+                                    .spec()
+                                    .texts(ServiceField.container("Args")))
                     .hasToString(words);
         }
     }
@@ -134,7 +140,7 @@ class StackCommandsTest {
 
         failing.lift();
         world.served().nodes().awaitRunning("shop_api", 1);
-        assertThat(api.requireService("shop_api").updateState()).isEqualTo("paused");
+        assertThat(api.services().require("shop_api").updateState()).isEqualTo("paused");
         run.belt(0, "stack", "deploy", "-c", "shop.yaml", "shop");
     }
 
@@ -149,7 +155,7 @@ class StackCommandsTest {
         var begunEarlier = new Explainer(api, InstantSource.system());
         task.print("going into the background");
         task.exit(0);
-        Await.until("it has ended", () -> api.services().getFirst().running() == 0);
+        Await.until("it has ended", () -> api.services().list().getFirst().running() == 0);
         assertThat(begunEarlier.explain("shop_api").reasons())
                 .anyMatch(reason -> reason.startsWith("1 task ended with exit code 0"));
         run.belt(0, "why", "shop_api");
@@ -167,7 +173,7 @@ class StackCommandsTest {
                 "services: {api: {image: hello, deploy: {mode: global}}}\n");
         run.belt(0, "stack", "deploy", "-d", "-c", "shop.yaml", "shop");
         String task = world.served().nodes().awaitRunning("shop_api", 1).getFirst().id();
-        run.belt(0, "why", api.requireService("shop_api").id().substring(0, 12));
+        run.belt(0, "why", api.services().require("shop_api").id().substring(0, 12));
         assertThat(run.out).startsWith("shop_api: 1 of 1 task runs");
         assertThat(new Explainer(api, InstantSource.system()).explain(task).nodes()).isEmpty();
     }

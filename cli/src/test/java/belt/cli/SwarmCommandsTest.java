@@ -46,17 +46,19 @@ class SwarmCommandsTest {
         try (var world = ServedWorld.in(folder, 2)) {
             BeltRun run = world.run();
             TestCluster cluster = world.served().nodes();
-            String first = cluster.api().rootPem().strip();
+            String first = cluster.api().cluster().rootPem().strip();
             run.belt(0, "swarm", "ca");
             assertThat(run.out).isEqualTo(first + "\n");
 
             run.belt(0, "swarm", "ca", "--rotate");
-            String second = cluster.api().rootPem().strip();
+            String second = cluster.api().cluster().rootPem().strip();
             assertThat(run.out).isEqualTo(second + "\n").doesNotContain(first);
 
             run.belt(0, "swarm", "ca", "--rotate", "--detach");
             assertThat(run.out).isEmpty();
-            Await.until("a third root", () -> !cluster.api().rootPem().strip().equals(second));
+            Await.until(
+                    "a third root",
+                    () -> !cluster.api().cluster().rootPem().strip().equals(second));
         }
     }
 
@@ -65,8 +67,8 @@ class SwarmCommandsTest {
         try (var world = ServedWorld.in(folder, 2)) {
             BeltRun run = world.run();
             TestCluster cluster = world.served().nodes();
-            cluster.node("node2").api().leave(false);
-            Await.until("node2 is down", () -> !cluster.api().requireNode("node2").ready());
+            cluster.node("node2").api().membership().leave(false);
+            Await.until("node2 is down", () -> !cluster.api().nodes().require("node2").ready());
 
             run.belt(8, "swarm", "ca", "--rotate", "--timeout", "300ms");
             assertThat(run.err)
@@ -79,7 +81,7 @@ class SwarmCommandsTest {
             run.belt(0, "node", "rm", "node2");
             Await.until(
                     "the rotation ends",
-                    () -> !cluster.api().cluster().flag("RootRotationInProgress"));
+                    () -> !cluster.api().cluster().inspect().flag("RootRotationInProgress"));
             run.belt(0, "op", "ls", "-q");
             assertThat(run.out).isEmpty();
         }
@@ -104,15 +106,17 @@ class SwarmCommandsTest {
             String url = "http://127.0.0.1:" + receiver.getAddress().getPort() + "/write?db=a&p=";
             world.run().belt(0, "monitor", "push", url + "former");
             world.run().belt(0, "monitor", "push", url + "hunter2");
-            assertThat(api.cluster().toString()).contains("/write?db=a").doesNotContain("hunter2");
-            assertThat(api.files(SharedFile.Kind.SECRET)).hasSize(1);
+            assertThat(api.cluster().inspect().toString())
+                    .contains("/write?db=a")
+                    .doesNotContain("hunter2");
+            assertThat(api.files().list(SharedFile.Kind.SECRET)).hasSize(1);
             String query;
             do {
                 query = queries.poll(1, TimeUnit.MINUTES);
             } while ("db=a&p=former".equals(query));
             assertThat(query).isEqualTo("db=a&p=hunter2");
             world.run().belt(0, "monitor", "push", "off");
-            assertThat(api.files(SharedFile.Kind.SECRET)).isEmpty();
+            assertThat(api.files().list(SharedFile.Kind.SECRET)).isEmpty();
         } finally {
             receiver.stop(0);
         }
@@ -122,10 +126,10 @@ class SwarmCommandsTest {
     void aPasswordThatAnOlderBeltLeftInALabelIsNotInWhatEveryRoleReads() {
         try (var world = ServedWorld.in(folder, 1)) {
             ClusterClient api = world.served().nodes().api();
-            api.setClusterLabel("team", "shop");
-            api.setClusterLabel(PushAddress.LABEL, "http://127.0.0.1:1/write?db=a&p=hunter2");
-            assertThat(api.cluster().toString()).contains("hunter2");
-            assertThat(api.info().toString()).contains("shop").doesNotContain("hunter2");
+            api.cluster().setLabel("team", "shop");
+            api.cluster().setLabel(PushAddress.LABEL, "http://127.0.0.1:1/write?db=a&p=hunter2");
+            assertThat(api.cluster().inspect().toString()).contains("hunter2");
+            assertThat(api.system().info().toString()).contains("shop").doesNotContain("hunter2");
         }
     }
 
@@ -146,14 +150,18 @@ class SwarmCommandsTest {
                     "hello");
             Await.until(
                     "a task runs",
-                    () -> cluster.api().tasks(Map.of()).stream().anyMatch(TaskSummary::running));
+                    () ->
+                            cluster.api().tasks().list(Map.of()).stream()
+                                    .anyMatch(TaskSummary::running));
             var task = cluster.tasks().running().getFirst();
             task.print("cannot open /data/shop.db");
             task.print("");
             task.exit(3);
             Await.until(
                     "it has failed",
-                    () -> cluster.api().tasks(Map.of()).stream().noneMatch(TaskSummary::running));
+                    () ->
+                            cluster.api().tasks().list(Map.of()).stream()
+                                    .noneMatch(TaskSummary::running));
             run.belt(0, "why", "web");
             assertThat(run.out).endsWith("  its last log line: cannot open /data/shop.db\n");
         }

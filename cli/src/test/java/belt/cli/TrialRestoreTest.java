@@ -49,7 +49,7 @@ class TrialRestoreTest {
         cluster.belt(
                 "node update --label-add disk=ssd --label-add " + GroupLabels.PROGRAM + "=1 node1");
         backUp();
-        cluster.api("node1").leave(true);
+        cluster.api("node1").membership().leave(true);
         assertThat(withPassphrase("cluster restore demo.backup node1").err)
                 .contains("continue on their schedules");
         assertThat(cluster.labels("node1")).containsOnlyKeys("disk");

@@ -33,9 +33,9 @@ class VolumeHandoverTest {
             aLapsedHoldPreventsTheCommit(cluster, second, first);
             aCommitWithoutAResponseSucceeds(cluster, first);
 
-            cluster.api().removeService("db");
-            cluster.await("the end of db", () -> cluster.api().findService("db").isEmpty());
-            cluster.api().claims().forEach(cluster.api()::removeClaim);
+            cluster.api().services().remove("db");
+            cluster.await("the end of db", () -> cluster.api().services().find("db").isEmpty());
+            cluster.api().volumes().claims().forEach(cluster.api().volumes()::removeClaim);
         });
     }
 
@@ -67,12 +67,14 @@ class VolumeHandoverTest {
 
     private static void releaseOn(HostedCluster cluster, String node) {
         cluster.api()
+                .volumes()
                 .claims()
-                .forEach(claim -> cluster.api().putClaim(claim, cluster.node(node), false));
+                .forEach(claim ->
+                        cluster.api().volumes().putClaim(claim, cluster.node(node), false));
     }
 
     private static void assertOn(HostedCluster cluster, String node) {
-        assertThat(cluster.api().claims())
+        assertThat(cluster.api().volumes().claims())
                 .hasSize(2)
                 .allMatch(claim -> claim.hostname().equals(node) && !claim.moving());
     }

@@ -58,7 +58,7 @@ public final class ServedCluster implements AutoCloseable {
         Await.until(
                 "all services are as their specs say",
                 () ->
-                        api.services().stream()
+                        api.services().list().stream()
                                 .filter(each -> !rests(api, each))
                                 .map(ServiceSummary::name)
                                 .toList(),
@@ -69,18 +69,18 @@ public final class ServedCluster implements AutoCloseable {
         List<String> id = List.of(service.id());
         long wanted =
                 service.mode().equals("global")
-                        ? api.nodes().stream()
+                        ? api.nodes().list().stream()
                                 .filter(node -> node.availability().equals("active"))
                                 .count()
                         : service.desired();
         List<TaskSummary> live =
-                api.tasks(Map.of("service", id)).stream()
+                api.tasks().list(Map.of("service", id)).stream()
                         .filter(task ->
                                 task.running()
                                         || List.of("ready", "running").contains(task.desired()))
                         .toList();
         List<String> current =
-                api.tasks(Map.of("service", id, "_up-to-date", List.of("true"))).stream()
+                api.tasks().list(Map.of("service", id, "_up-to-date", List.of("true"))).stream()
                         .map(TaskSummary::id)
                         .toList();
         return live.size() == wanted

@@ -1,41 +1,35 @@
 package belt.client;
 
-import belt.core.BeltException;
 import belt.model.CopyMetadata;
 import belt.model.InactiveCopy;
 import belt.model.NodeVolumes;
 import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The volumes on one node's own disk, and their staged and retained copies.
 public final class DiskClient {
 
-    private final Wire wire;
-    private final Function<byte[], JsonObject> parser;
+    private final ApiRequests api;
 
-    DiskClient(Wire wire, Function<byte[], JsonObject> parser) {
-        this.wire = wire;
-        this.parser = parser;
+    DiskClient(ApiRequests api) {
+        this.api = api;
     }
 
     /// What the node has now; empty if its version cannot tell.
     public Optional<NodeVolumes> volumes() {
-        return find("/belt/v1/volumes").map(VolumeDocuments::volumes);
+        return api.find("/belt/v1/volumes").map(VolumeDocuments::volumes);
     }
 
     /// Without their labels. None if the node's version does not manage copies.
     public List<InactiveCopy> copies() {
-        return find("/belt/v1/volume-copies").stream()
+        return api.find("/belt/v1/volume-copies").stream()
                 .flatMap(reply -> reply.objects("Copies").stream())
                 .map(DiskClient::copy)
                 .toList();
@@ -43,8 +37,7 @@ public final class DiskClient {
 
     /// Begins a copy, and discards earlier incomplete copies of the volume.
     public StagedCopy stage(String volume, VolumeIdentity identity, Map<String, String> labels) {
-        JsonObject reply =
-                parser.apply(post(volume, "stage", body(identity).put(labels, "Labels")));
+        JsonObject reply = api.object(post(volume, "stage", body(identity).put(labels, "Labels")));
         return new StagedCopy(reply.text("Directory"), reply.number("FreeBytes"));
     }
 
@@ -81,23 +74,8 @@ public final class DiskClient {
         return VolumeDocuments.withIdentity(JsonObject.empty(), identity);
     }
 
-    private Optional<JsonObject> find(String path) {
-        try {
-            return Optional.of(parser.apply(wire.ask("GET", path, new byte[0]).body()));
-        } catch (BeltException.NotFound _) {
-            return Optional.empty();
-        }
-    }
-
     private byte[] post(String volume, String action, JsonObject body) {
-        return wire.ask(
-                        "POST",
-                        "/belt/v1/volumes/"
-                                + URLEncoder.encode(volume, StandardCharsets.UTF_8)
-                                + "/"
-                                + action,
-                        body.bytes())
-                .body();
+        return api.post("/belt/v1/volumes/" + ApiRequests.word(volume) + "/" + action, body);
     }
 
     private static InactiveCopy copy(JsonObject json) {

@@ -40,7 +40,7 @@ class BrokenAnswerTest {
     void halfAnAnswerIsNone(String text) throws Exception {
         try (ScriptedNode node = ScriptedNode.start(folder, _ -> Answer.last(text));
                 ClusterClient client = node.client()) {
-            fails(client::nodes, ClientProblem.CONNECTION_LOST, "the connection was closed");
+            fails(client.nodes()::list, ClientProblem.CONNECTION_LOST, "the connection was closed");
         }
     }
 
@@ -57,7 +57,7 @@ class BrokenAnswerTest {
                                                 : Answer.last(text));
                 ClusterClient client = node.client()) {
             fails(
-                    () -> client.changeNode("n1", spec -> spec),
+                    () -> client.nodes().change("n1", spec -> spec),
                     ClientProblem.CONNECTION_LOST,
                     "the connection was closed");
             assertThat(node.requests())
@@ -73,11 +73,11 @@ class BrokenAnswerTest {
         String nothing = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n[]";
         try (ScriptedNode node = ScriptedNode.start(folder, _ -> Answer.last(nothing));
                 ClusterClient client = node.client()) {
-            assertThat(client.nodes()).isEmpty();
+            assertThat(client.nodes().list()).isEmpty();
             node.awaitClosed();
-            client.removeNode("n1", false);
+            client.nodes().remove("n1", false);
             node.awaitClosed();
-            assertThat(client.nodes()).isEmpty();
+            assertThat(client.nodes().list()).isEmpty();
             assertThat(node.requests())
                     .containsExactly(
                             "GET /nodes?compact=2", "DELETE /nodes/n1", "GET /nodes?compact=2");
@@ -127,7 +127,10 @@ class BrokenAnswerTest {
     void whatIsNoListIsSaidToBeNone(String body) throws Exception {
         try (ScriptedNode node = ScriptedNode.start(folder, _ -> Answer.of(200, body));
                 ClusterClient client = node.client()) {
-            fails(client::nodes, ClientProblem.NOT_UNDERSTOOD, client.place() + " answered what");
+            fails(
+                    client.nodes()::list,
+                    ClientProblem.NOT_UNDERSTOOD,
+                    client.place() + " answered what");
         }
     }
 
@@ -136,7 +139,7 @@ class BrokenAnswerTest {
     void aRedirectIsNoSuccess() throws Exception {
         try (ScriptedNode node = ScriptedNode.start(folder, _ -> Answer.of(307, ""));
                 ClusterClient client = node.client()) {
-            fails(() -> client.removeNode("n1", false), ClientProblem.FAILED, "answered 307");
+            fails(() -> client.nodes().remove("n1", false), ClientProblem.FAILED, "answered 307");
         }
     }
 

@@ -45,7 +45,7 @@ class LogStreamTest {
         String all = chunked ? CHUNKED + chunk(HELLO) + "0\r\n\r\n" : OPEN + HELLO;
         try (ScriptedNode node = node(Answer.last(all));
                 ClusterClient client = node.client();
-                LogStream log = client.serviceLogs("s1", -1, false)) {
+                LogStream log = client.logs().service("s1", -1, false)) {
             assertThat(log.next()).contains(hello());
             assertThat(log.next()).isEmpty();
         }
@@ -57,7 +57,7 @@ class LogStreamTest {
         String all = CHUNKED + pieces + chunk(HELLO.substring(40)) + "0\r\n\r\n";
         try (ScriptedNode node = node(Answer.last(all));
                 ClusterClient client = node.client();
-                LogStream log = client.taskLogs("t1", 10, true)) {
+                LogStream log = client.logs().task("t1", 10, true)) {
             assertThat(log.next()).contains(hello());
             assertThat(node.requests())
                     .containsExactly(
@@ -72,7 +72,7 @@ class LogStreamTest {
         String half = CHUNKED + chunk(HELLO + HELLO.substring(0, more));
         try (ScriptedNode node = node(Answer.last(half));
                 ClusterClient client = node.client();
-                LogStream log = client.serviceLogs("s1", -1, true)) {
+                LogStream log = client.logs().service("s1", -1, true)) {
             assertThat(log.next()).contains(hello());
             assertThatThrownBy(log::next)
                     .isInstanceOf(BeltException.Unreachable.class)
@@ -86,7 +86,7 @@ class LogStreamTest {
     void showsNoHalfLines(int more) throws Exception {
         try (ScriptedNode node = node(Answer.last(OPEN + HELLO + HELLO.substring(0, more)));
                 ClusterClient client = node.client();
-                LogStream log = client.serviceLogs("s1", -1, true)) {
+                LogStream log = client.logs().service("s1", -1, true)) {
             assertThat(log.next()).contains(hello());
             assertThatThrownBy(log::next).isInstanceOf(BeltException.Unreachable.class);
         }
@@ -97,7 +97,7 @@ class LogStreamTest {
         String failure = frame(3, "warning: incomplete log stream: node n2 is not available");
         try (ScriptedNode node = node(Answer.last(CHUNKED + chunk(HELLO) + chunk(failure)));
                 ClusterClient client = node.client();
-                LogStream log = client.serviceLogs("s1", -1, false)) {
+                LogStream log = client.logs().service("s1", -1, false)) {
             assertThat(log.next()).contains(hello());
             assertThatThrownBy(log::next)
                     .isInstanceOf(BeltException.OperationFailed.class)
@@ -110,7 +110,7 @@ class LogStreamTest {
         try (ScriptedNode node =
                         node(new Answer(CHUNKED + chunk(HELLO), ScriptedNode.Then.SILENCE));
                 ClusterClient client = node.client()) {
-            LogStream log = client.serviceLogs("s1", -1, true);
+            LogStream log = client.logs().service("s1", -1, true);
             assertThat(log.next()).contains(hello());
             var next = new CompletableFuture<Optional<LogStream.Line>>();
             Thread reader = Thread.ofVirtual().start(() -> next.complete(log.next()));

@@ -46,7 +46,7 @@ class LostRaceTest {
     void aChangeIsMadeAgainOnTheNewVersion() throws Exception {
         try (ScriptedNode node = node(2, LOST);
                 ClusterClient client = node.client()) {
-            client.changeNode("n1", spec -> spec.put("drain", "Availability"));
+            client.nodes().change("n1", spec -> spec.put("drain", "Availability"));
             String spec = " {\"Role\":\"worker\",\"Availability\":\"drain\"}";
             assertThat(written(node))
                     .containsExactly(
@@ -61,7 +61,7 @@ class LostRaceTest {
     void nobodyLosesForEver() throws Exception {
         try (ScriptedNode node = node(Integer.MAX_VALUE, LOST);
                 ClusterClient client = node.client()) {
-            assertThatThrownBy(() -> client.changeNode("n1", spec -> spec))
+            assertThatThrownBy(() -> client.nodes().change("n1", spec -> spec))
                     .isInstanceOf(BeltException.Conflict.class)
                     .hasMessageContaining("update out of sequence");
             assertThat(written(node)).hasSize(30);
@@ -72,7 +72,7 @@ class LostRaceTest {
     void anotherConflictIsNotTriedAgain() throws Exception {
         try (ScriptedNode node = node(Integer.MAX_VALUE, TAKEN);
                 ClusterClient client = node.client()) {
-            assertThatThrownBy(() -> client.changeNode("n1", spec -> spec))
+            assertThatThrownBy(() -> client.nodes().change("n1", spec -> spec))
                     .isInstanceOf(BeltException.Conflict.class)
                     .hasMessage("name conflicts with an existing object");
             assertThat(written(node)).hasSize(1);

@@ -19,12 +19,12 @@ class NewerManagerTest {
     void mayHaveNothing(String nothing) throws Exception {
         try (ScriptedNode node = ScriptedNode.start(folder, _ -> Answer.of(200, nothing));
                 ClusterClient client = node.client()) {
-            assertThat(client.nodes()).isEmpty();
-            assertThat(client.services()).isEmpty();
-            assertThat(client.tasks(Map.of())).isEmpty();
-            assertThat(client.networks()).isEmpty();
-            assertThat(client.files(SharedFile.Kind.SECRET)).isEmpty();
-            assertThat(client.waiting()).isEmpty();
+            assertThat(client.nodes().list()).isEmpty();
+            assertThat(client.services().list()).isEmpty();
+            assertThat(client.tasks().list(Map.of())).isEmpty();
+            assertThat(client.networks().list()).isEmpty();
+            assertThat(client.files().list(SharedFile.Kind.SECRET)).isEmpty();
+            assertThat(client.membership().waiting()).isEmpty();
         }
     }
 
@@ -38,7 +38,8 @@ class NewerManagerTest {
                         + "},\"Status\":{\"State\":\"hibernating\"},\"Moon\":true}";
         try (ScriptedNode node = ScriptedNode.start(folder, _ -> Answer.of(200, document));
                 ClusterClient client = node.client()) {
-            NodeSummary before = client.changeNode("n1", live -> live.put("drain", "Availability"));
+            NodeSummary before =
+                    client.nodes().change("n1", live -> live.put("drain", "Availability"));
             assertThat(before.state()).isEqualTo("hibernating");
             assertThat(before.ready()).isFalse();
             assertThat(node.requests())
@@ -56,11 +57,11 @@ class NewerManagerTest {
         String services = "[{\"ID\":\"s1\",\"Spec\":{\"Name\":\"web\",\"Mode\":3}},{}]";
         try (ScriptedNode node = ScriptedNode.start(folder, _ -> Answer.of(200, services));
                 ClusterClient client = node.client()) {
-            assertThat(client.services())
+            assertThat(client.services().list())
                     .extracting(ServiceSummary::name)
                     .containsExactly("web", "");
-            assertThat(client.services().getFirst().mode()).isEqualTo("replicated");
-            assertThat(client.services().getFirst().ports()).isEmpty();
+            assertThat(client.services().list().getFirst().mode()).isEqualTo("replicated");
+            assertThat(client.services().list().getFirst().ports()).isEmpty();
         }
     }
 

@@ -38,8 +38,8 @@ class SlowNodeTest {
                                 node.server().getLocalPort(),
                                 Route.DIRECT,
                                 patience,
-                                "")) {
-            var change = CompletableFuture.runAsync(() -> client.removeNode("n1", false));
+                                ChangePolicy.allowedFor(""))) {
+            var change = CompletableFuture.runAsync(() -> client.nodes().remove("n1", false));
             silences.acquire(2);
             try (var late =
                     ScriptedNode.start(
@@ -67,7 +67,7 @@ class SlowNodeTest {
                                 port.getLocalPort(),
                                 Route.DIRECT,
                                 new Patience(INTERVAL, _ -> true),
-                                "")) {
+                                ChangePolicy.allowedFor(""))) {
             assertThatThrownBy(client::ping).hasMessageContaining("no answer within");
         }
     }

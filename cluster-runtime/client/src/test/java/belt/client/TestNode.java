@@ -1,5 +1,7 @@
 package belt.client;
 
+import belt.client.link.Patience;
+import belt.client.link.Route;
 import belt.pki.Operator;
 import belt.pki.OperatorCa;
 import belt.pki.OperatorRole;
@@ -41,7 +43,13 @@ record TestNode(SSLServerSocket server, Credentials credentials) implements Auto
     }
 
     ClusterClient client(Duration timeout) {
-        return ClusterClient.of(credentials, "127.0.0.1", server.getLocalPort(), timeout);
+        return ClusterClient.of(
+                credentials,
+                "127.0.0.1",
+                server.getLocalPort(),
+                Route.DIRECT,
+                Patience.of(timeout, timeout),
+                ChangePolicy.allowedFor(""));
     }
 
     private static SSLServerSocket listen(OperatorCa ca) throws Exception {

@@ -19,10 +19,10 @@ class LeavingTest {
     void whoIsRemovedForgetsTheCluster() {
         TestNode two = cluster.addWorker();
 
-        one.api().removeNode(two.id(), true);
+        one.api().nodes().remove(two.id(), true);
 
         Await.until("two is in no cluster", () -> two.id().isEmpty());
-        Await.until("two says why", () -> two.api().node().state(), "error"::equals);
+        Await.until("two says why", () -> two.api().system().node().state(), "error"::equals);
         assertThat(two.membership().worker()).isEmpty();
         assertThat(two.machine().networkRemovals()).isOne();
         assertThat(one.machine().networkRemovals()).isZero();
@@ -32,9 +32,9 @@ class LeavingTest {
     void aNodeThatLeftIsTheSameOneWhenItReturns() {
         TestNode two = cluster.addWorker();
         String id = two.id();
-        one.api().changeNode(id, spec -> spec.put("ssd", "Labels", "disk"));
+        one.api().nodes().change(id, spec -> spec.put("ssd", "Labels", "disk"));
 
-        two.api().leave(false);
+        two.api().membership().leave(false);
         assertThat(two.membership().state()).isEqualTo(LocalState.INACTIVE);
         two.restart();
         awaitState(id, "down");
@@ -44,12 +44,13 @@ class LeavingTest {
         Await.until("it is a manager now", () -> two.membership().manager().isPresent());
         awaitState(id, "ready");
         assertThat(known(one, id).spec().labels()).containsEntry("disk", "ssd");
-        assertThat(one.api().nodes()).hasSize(2);
+        assertThat(one.api().nodes().list()).hasSize(2);
 
-        one.api().changeNode(id, spec -> spec.put("worker", "Role"));
-        Await.until("it is a worker again", () -> two.api().node().role(), "worker"::equals);
-        two.api().leave(false);
-        one.api().removeNode(id, true);
+        one.api().nodes().change(id, spec -> spec.put("worker", "Role"));
+        Await.until(
+                "it is a worker again", () -> two.api().system().node().role(), "worker"::equals);
+        two.api().membership().leave(false);
+        one.api().nodes().remove(id, true);
         two.restart();
         two.join(one, cluster.workerToken());
         assertThat(two.id()).as("it was removed").isNotEqualTo(id);
@@ -62,17 +63,17 @@ class LeavingTest {
         String id = three.id();
         cluster.awaitReady();
 
-        three.api().leave(true);
+        three.api().membership().leave(true);
         three.restart();
         awaitState(id, "down");
         three.join(one, cluster.workerToken());
 
         assertThat(three.id()).isEqualTo(id);
         assertThat(known(cluster.leader(), id).manager()).isNull();
-        assertThat(one.api().nodes()).hasSize(3);
+        assertThat(one.api().nodes().list()).hasSize(3);
     }
 
     private void awaitState(String id, String state) {
-        Await.until("it is " + state, () -> one.api().requireNode(id).state(), state::equals);
+        Await.until("it is " + state, () -> one.api().nodes().require(id).state(), state::equals);
     }
 }

@@ -32,15 +32,15 @@ class RestoreTest {
     void aClusterContinuesFromItsBackupOnAnotherMachine() {
         one.init();
         TestNode two = cluster.addWorker();
-        Await.until("its report", () -> one.api().reportedVolumes().containsKey(two.id()));
-        byte[] backup = one.api().backup();
+        Await.until("its report", () -> one.api().volumes().reported().containsKey(two.id()));
+        byte[] backup = one.api().cluster().backup();
         Cluster before = cluster(one);
         two.stop();
         one.stop();
 
         TestNode three = cluster.add();
-        three.api().restore(backup, false);
-        assertThat(three.api().reportedVolumes()).doesNotContainKey(two.id());
+        three.api().cluster().restore(backup, false);
+        assertThat(three.api().volumes().reported()).doesNotContainKey(two.id());
 
         assertThat(three.membership().identity().get().clusterId()).isEqualTo(before.id().value());
         assertThat(known(three, one.id()).role()).isEqualTo(Role.WORKER);
@@ -72,34 +72,34 @@ class RestoreTest {
     @Test
     void aTrialRunsRestoredJobsAndTheAutoscalerOnlyWhenAsked() {
         one.init();
-        one.api().changeNode(one.id(), spec -> spec.put("pause", "Availability"));
+        one.api().nodes().change(one.id(), spec -> spec.put("pause", "Availability"));
         for (String job : List.of("migrate", "report")) {
-            one.api().createService(spec(job, "ReplicatedJob"));
+            one.api().services().create(spec(job, "ReplicatedJob"));
         }
-        one.api().createService(spec("belt-autoscale", "Replicated"));
-        one.api().createService(spec("web", "Replicated"));
+        one.api().services().create(spec("belt-autoscale", "Replicated"));
+        one.api().services().create(spec("web", "Replicated"));
         TestNode trial = cluster.add();
-        trial.api().restore(one.api().backup(), true);
+        trial.api().cluster().restore(one.api().cluster().backup(), true);
         ClusterClient api = trial.api();
 
-        api.changeService("report", spec -> spec.put(1, "TaskTemplate", "ForceUpdate"));
+        api.services().change("report", spec -> spec.put(1, "TaskTemplate", "ForceUpdate"));
         Await.until(
                 "the service and the forced run start",
                 () -> withTasks(api).containsAll(List.of("web", "report")));
         assertThat(withTasks(api)).containsExactlyInAnyOrder("web", "report");
-        assertThat(api.findTrial().orElseThrow().suspended())
+        assertThat(api.cluster().findTrial().orElseThrow().suspended())
                 .containsExactly("belt-autoscale", "migrate");
-        assertThat(one.api().findTrial()).isEmpty();
+        assertThat(one.api().cluster().findTrial()).isEmpty();
 
         String incarnation = incarnation(trial);
-        api.endTrial();
+        api.cluster().endTrial();
         Await.until("all have tasks", () -> withTasks(api).size() == 4);
-        assertThat(api.findTrial()).isEmpty();
+        assertThat(api.cluster().findTrial()).isEmpty();
         assertThat(incarnation(trial)).isEqualTo(incarnation);
 
         TestNode recovered = cluster.add();
-        recovered.api().restore(api.backup(), false);
-        assertThat(recovered.api().findTrial()).isEmpty();
+        recovered.api().cluster().restore(api.cluster().backup(), false);
+        assertThat(recovered.api().cluster().findTrial()).isEmpty();
         assertThat(incarnation(recovered)).isNotEqualTo(incarnation);
     }
 
@@ -115,8 +115,8 @@ class RestoreTest {
     }
 
     private static List<String> withTasks(ClusterClient api) {
-        return api.services().stream()
-                .filter(each -> !api.tasks(Map.of("service", List.of(each.id()))).isEmpty())
+        return api.services().list().stream()
+                .filter(each -> !api.tasks().list(Map.of("service", List.of(each.id()))).isEmpty())
                 .map(ServiceSummary::name)
                 .toList();
     }

@@ -22,7 +22,7 @@ class RoleChangeTest {
         ClusterNode inside = two.membership();
         assertThat(inside.manager()).isEmpty();
 
-        one.api().changeNode(two.id(), spec -> spec.put("manager", "Role"));
+        one.api().nodes().change(two.id(), spec -> spec.put("manager", "Role"));
         Await.until(
                 "two is in the Raft group",
                 () -> inside.manager().isPresent() && one.manager().raft().peers().size() == 1);
@@ -35,7 +35,7 @@ class RoleChangeTest {
                                 .isPresent());
         assertThat(inside.identity().get().role()).isEqualTo(CertificateRole.MANAGER);
 
-        one.api().changeNode(two.id(), spec -> spec.put("worker", "Role"));
+        one.api().nodes().change(two.id(), spec -> spec.put("worker", "Role"));
         Await.until(
                 "two has left the Raft group",
                 () -> inside.manager().isEmpty() && one.manager().raft().peers().isEmpty());

@@ -1,9 +1,9 @@
 package belt.operations.up;
 
+import belt.client.ClusterClient;
 import belt.client.PublishedPort;
 import belt.client.ServiceDocument;
 import belt.operations.Progress;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.service.ResourceKind;
 import belt.operations.machines.machine.OutcomeSummary;
@@ -35,8 +35,8 @@ public final class ClusterChanges {
         return new NodeChanges(clusterContext, apis);
     }
 
-    ApiChanges manager() throws InterruptedException {
-        return apis.changes(apis.manager().client());
+    ClusterClient manager() throws InterruptedException {
+        return apis.manager().client();
     }
 
     /// Repeats the plan's checks of sites and pool, with what own servers have said since they became nodes.
@@ -46,7 +46,7 @@ public final class ClusterChanges {
         FileSites.check(
                 file,
                 now,
-                now.nodes().isEmpty() ? List.of() : apis.manager().client().nodes(),
+                now.nodes().isEmpty() ? List.of() : apis.manager().client().nodes().list(),
                 clusterContext);
         if (now.nodes().isEmpty()) {
             PoolCheck.checkNew(file, steps, clusterContext, ClusterPool.asked(apis, servers));
@@ -88,31 +88,32 @@ public final class ClusterChanges {
     }
 
     void createService(ClusterFile.Service wanted) throws InterruptedException {
-        ApiChanges manager = manager();
-        if (manager.client().findService(wanted.name()).isEmpty()) {
-            manager.createService(
-                    ResourceKind.withFileIds(manager.client(), ServiceMarks.marked(wanted).json()));
+        ClusterClient manager = manager();
+        if (manager.services().find(wanted.name()).isEmpty()) {
+            manager.services()
+                    .create(ResourceKind.withFileIds(manager, ServiceMarks.marked(wanted).json()));
         }
     }
 
     void updateService(String id, ClusterFile.Service wanted) throws InterruptedException {
-        ApiChanges manager = manager();
-        manager.changeService(
-                id,
-                spec ->
-                        ResourceKind.withFileIds(
-                                manager.client(),
-                                ServiceMarks.merged(new ServiceDocument(spec), wanted)
-                                        .spec()
-                                        .json()));
+        ClusterClient manager = manager();
+        manager.services()
+                .change(
+                        id,
+                        spec ->
+                                ResourceKind.withFileIds(
+                                        manager,
+                                        ServiceMarks.merged(new ServiceDocument(spec), wanted)
+                                                .spec()
+                                                .json()));
     }
 
     /// @param ports as {@link PublishedPort#key} writes them
     void releasePorts(String id, List<String> ports) throws InterruptedException {
-        manager().changeService(id, spec -> PortOwners.without(spec, ports));
+        manager().services().change(id, spec -> PortOwners.without(spec, ports));
     }
 
     void removeService(String id) throws InterruptedException {
-        manager().removeService(id);
+        manager().services().remove(id);
     }
 }

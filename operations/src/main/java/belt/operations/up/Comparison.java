@@ -54,7 +54,7 @@ public record Comparison(
         FileSites.check(
                 file,
                 currentState,
-                grows ? apis.manager().client().nodes() : List.of(),
+                grows ? apis.manager().client().nodes().list() : List.of(),
                 clusterContext);
         boolean whole = !UpPlanner.isOutOfSight(file, currentState);
         FileClaims claims = FileClaims.of(file, currentState, apis);

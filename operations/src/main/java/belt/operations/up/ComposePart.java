@@ -251,7 +251,9 @@ public final class ComposePart {
                     new Images(invocation, manager, logins)
                             .resolve(
                                     FileVersions.resolve(
-                                            claims.applyTo(spec.get()), live, manager::hasContent),
+                                            claims.applyTo(spec.get()),
+                                            live,
+                                            manager.files()::hasContent),
                                     live,
                                     Images.Resolve.CHANGED);
             StackSpec pinned = builds.orElseThrow().resolve(resolved, live, manager);

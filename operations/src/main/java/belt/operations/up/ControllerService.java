@@ -1,5 +1,6 @@
 package belt.operations.up;
 
+import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.ServiceField;
 import belt.client.SharedFile;
@@ -8,7 +9,6 @@ import belt.core.Secret;
 import belt.core.Sha256;
 import belt.model.group.GroupLabels;
 import belt.operations.Progress;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.Group;
 import belt.operations.up.clusterfile.GroupRules;
@@ -137,29 +137,30 @@ final class ControllerService {
                             labels ->
                                     NodeLabels.with(labels, GroupLabels.PROGRAM, program.digest()));
         }
-        ApiChanges manager = changes.manager();
+        ClusterClient manager = changes.manager();
         String secret =
                 secrets(manager)
                         .filter(each -> each.name().equals(secretName()))
                         .map(SharedFile::id)
                         .findFirst()
                         .orElseGet(() ->
-                                manager.createFile(
-                                        SharedFile.Kind.SECRET,
-                                        JsonObject.empty()
-                                                .put(secretName(), "Name")
-                                                .put(
-                                                        Base64.getEncoder()
-                                                                .encodeToString(
-                                                                        accounts.reveal()
-                                                                                .getBytes(
-                                                                                        StandardCharsets
-                                                                                                .UTF_8)),
-                                                        "Data")));
-        if (manager.client().findService(GroupLabels.SERVICE).isEmpty()) {
-            manager.createService(spec(secret));
+                                manager.files()
+                                        .create(
+                                                SharedFile.Kind.SECRET,
+                                                JsonObject.empty()
+                                                        .put(secretName(), "Name")
+                                                        .put(
+                                                                Base64.getEncoder()
+                                                                        .encodeToString(
+                                                                                accounts.reveal()
+                                                                                        .getBytes(
+                                                                                                StandardCharsets
+                                                                                                        .UTF_8)),
+                                                                "Data")));
+        if (manager.services().find(GroupLabels.SERVICE).isEmpty()) {
+            manager.services().create(spec(secret));
         } else {
-            manager.changeService(GroupLabels.SERVICE, _ -> spec(secret));
+            manager.services().change(GroupLabels.SERVICE, _ -> spec(secret));
         }
         removeSecrets(manager, secret);
     }
@@ -192,21 +193,21 @@ final class ControllerService {
                         ServiceField.CONSTRAINTS.path());
     }
 
-    static void remove(ApiChanges manager) {
-        manager.client()
-                .findService(GroupLabels.SERVICE)
-                .ifPresent(service -> manager.removeService(service.id()));
+    static void remove(ClusterClient manager) {
+        manager.services()
+                .find(GroupLabels.SERVICE)
+                .ifPresent(service -> manager.services().remove(service.id()));
         removeSecrets(manager, "");
     }
 
-    private static Stream<SharedFile> secrets(ApiChanges manager) {
-        return manager.client().files(SharedFile.Kind.SECRET).stream()
+    private static Stream<SharedFile> secrets(ClusterClient manager) {
+        return manager.files().list(SharedFile.Kind.SECRET).stream()
                 .filter(each -> each.name().matches(SECRET_PREFIX + "[0-9a-f]{12}"));
     }
 
-    private static void removeSecrets(ApiChanges manager, String kept) {
+    private static void removeSecrets(ClusterClient manager, String kept) {
         secrets(manager)
                 .filter(each -> !each.id().equals(kept))
-                .forEach(each -> manager.removeFile(SharedFile.Kind.SECRET, each.id()));
+                .forEach(each -> manager.files().remove(SharedFile.Kind.SECRET, each.id()));
     }
 }

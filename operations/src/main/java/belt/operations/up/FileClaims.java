@@ -33,7 +33,7 @@ record FileClaims(ClusterFile file, ClaimPlan plan) {
             return of(file, VolumeState.EMPTY);
         }
         ClusterClient manager = apis.manager().client();
-        return of(file, VolumeState.read(manager, manager.services(), specs));
+        return of(file, VolumeState.read(manager, manager.services().list(), specs));
     }
 
     static FileClaims of(ClusterFile file, VolumeState state) {

@@ -135,7 +135,7 @@ public record FileRules(ClusterFile file, ComposePart compose, ClusterContext cl
     private Map<String, List<PublishedPort>> live(Apis apis) throws InterruptedException {
         return providers().isEmpty() || unchosen(Map.of()).isEmpty()
                 ? Map.of()
-                : apis.manager().client().services().stream()
+                : apis.manager().client().services().list().stream()
                         .collect(Collectors.toMap(ServiceSummary::name, ServiceSummary::ports));
     }
 

@@ -1,7 +1,7 @@
 package belt.operations.up;
 
+import belt.client.ClusterClient;
 import belt.model.group.GroupLabels;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.group.GroupStatus;
 import belt.operations.machines.machine.MachineOperations;
@@ -43,6 +43,7 @@ public final class GroupsPart {
                                                 .manager()
                                                 .client()
                                                 .cluster()
+                                                .inspect()
                                                 .textMap("Spec", "Labels")));
         if (rules.service()) {
             var service = new ControllerService(context, rules);
@@ -65,18 +66,19 @@ public final class GroupsPart {
                 : List.of(new UpStep.SetGroups(rules, same));
     }
 
-    static void store(GroupRules rules, ApiChanges manager) {
-        manager.changeCluster(spec -> {
-            if (rules.groups().isEmpty()) {
-                return spec.remove("Labels", GroupLabels.RULES)
-                        .remove("Labels", GroupLabels.STATUS)
-                        .remove("Labels", GroupLabels.DECISION);
-            }
-            return spec.put(rules.text(), "Labels", GroupLabels.RULES)
-                    .put(
-                            GroupStatus.in(spec.textMap("Labels")).forgiven().text(),
-                            "Labels",
-                            GroupLabels.STATUS);
-        });
+    static void store(GroupRules rules, ClusterClient manager) {
+        manager.cluster()
+                .change(spec -> {
+                    if (rules.groups().isEmpty()) {
+                        return spec.remove("Labels", GroupLabels.RULES)
+                                .remove("Labels", GroupLabels.STATUS)
+                                .remove("Labels", GroupLabels.DECISION);
+                    }
+                    return spec.put(rules.text(), "Labels", GroupLabels.RULES)
+                            .put(
+                                    GroupStatus.in(spec.textMap("Labels")).forgiven().text(),
+                                    "Labels",
+                                    GroupLabels.STATUS);
+                });
     }
 }

@@ -101,7 +101,7 @@ public final class StateReader {
                 jobs.add(
                         new Fanout.Job<>(
                                 machine.name(),
-                                () -> each.client().hasImage(HelloImage.REFERENCE)));
+                                () -> each.client().images().has(HelloImage.REFERENCE)));
             }
         }
         return new Fanout(MAX_PARALLEL)
@@ -116,7 +116,7 @@ public final class StateReader {
     private static Map<String, CurrentState.PresentNode> nodes(
             ClusterClient manager, List<Apis.Reached> answering) {
         var nodes = new LinkedHashMap<String, CurrentState.PresentNode>();
-        for (NodeSummary node : MachineNodes.of(manager.nodes()).values()) {
+        for (NodeSummary node : MachineNodes.of(manager.nodes().list()).values()) {
             nodes.put(
                     node.hostname(),
                     new CurrentState.PresentNode(
@@ -134,10 +134,10 @@ public final class StateReader {
 
     private static Map<String, CurrentState.PresentService> services(ClusterClient manager) {
         var services = new HashMap<String, CurrentState.PresentService>();
-        List<ServiceSummary> all = manager.services();
+        List<ServiceSummary> all = manager.services().list();
         var networks = new HashMap<String, String>();
         if (all.stream().anyMatch(each -> each.spec().has(ServiceField.NETWORKS.path()))) {
-            manager.networks().forEach(each -> networks.put(each.id(), each.name()));
+            manager.networks().list().forEach(each -> networks.put(each.id(), each.name()));
         }
         for (ServiceSummary service : all) {
             services.put(

@@ -41,7 +41,7 @@ public record UpRisks(Relocation relocation, Optional<String> quorumLoss) {
             return NONE;
         }
         ClusterClient client = apis.manager().client();
-        List<NodeSummary> nodes = client.nodes();
+        List<NodeSummary> nodes = client.nodes().list();
         Forecast forecast = Forecast.of(client).reassigningClaims();
         changeServices(forecast, steps, stacks);
         changeNodes(forecast, steps, nodes);

@@ -40,7 +40,13 @@ final class Autoscale implements Command {
         }
         ClusterContext context = ClusterContext.of(call.invocation(), call.cluster());
         GroupRules rules =
-                GroupRules.in(call.apis().manager().client().cluster().textMap("Spec", "Labels"));
+                GroupRules.in(
+                        call.apis()
+                                .manager()
+                                .client()
+                                .cluster()
+                                .inspect()
+                                .textMap("Spec", "Labels"));
         var controller = new GroupController(context, Progress.NONE);
         return Execution.planned(call, () -> controller.plan().planned())
                 .run(() -> {

@@ -63,7 +63,7 @@ final class ClusterLs implements Command {
         }
         try {
             Apis apis = Apis.watching(call.invocation(), cluster);
-            List<NodeSummary> nodes = apis.manager().client().nodes();
+            List<NodeSummary> nodes = apis.manager().client().nodes().list();
             return new Row(
                     known.name(),
                     active,

@@ -30,7 +30,7 @@ final class ClusterResume implements Command {
     public int run(Call call) throws InterruptedException {
         ClusterClient manager = call.apis().manager().client();
         String name = call.cluster().name();
-        Optional<TrialRestore> trial = manager.findTrial();
+        Optional<TrialRestore> trial = manager.cluster().findTrial();
         var changes = new ArrayList<PlannedChange>();
         changes.add(
                 trial.isPresent()
@@ -51,7 +51,7 @@ final class ClusterResume implements Command {
                                 + name
                                 + " with the original cluster's credentials?")
                 .run(() -> {
-                    call.apis().changes(manager).endTrial();
+                    manager.cluster().endTrial();
                     call.out()
                             .result(Result.of("cluster", name, "resumed"), name + " has resumed.");
                 });

@@ -44,7 +44,7 @@ final class HistoryLs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        List<HistoryEntry> all = call.apis().manager().client().history();
+        List<HistoryEntry> all = call.apis().manager().client().system().history();
         int first = Math.max(0, all.size() - Math.max(0, call.get(count)));
         call.out().list(view(call.io().clock().instant()), all.subList(first, all.size()));
         if (all.isEmpty() && call.io().terminals().out()) {

@@ -39,7 +39,7 @@ final class UndoCommand implements Command {
         long number = call.arguments().isEmpty() ? 0 : number(call.argument(0));
         Apis apis = call.apis();
         ClusterClient client = apis.manager().client();
-        Undo undo = Undo.of(client.history(), number);
+        Undo undo = Undo.of(client.system().history(), number);
         PlannedChange plan = undo.plan(client);
         new UndoGuard(call.invocation(), apis, undo.entry()).check(number != 0);
         HistoryEntry entry = undo.entry();
@@ -62,7 +62,7 @@ final class UndoCommand implements Command {
                                         undo.entry().command(),
                                         undo.entry().author()))
                 .run(() -> {
-                    undo.run(apis.changes(client));
+                    undo.run(client);
                     guard.reassignClaims();
                     call.out().say("change " + undo.entry().number() + " is undone");
                     call.out().next("belt history");
@@ -76,7 +76,7 @@ final class UndoCommand implements Command {
         if (before == null || !entry.kind().equals("node")) {
             return;
         }
-        NodeSummary node = client.requireNode(entry.id());
+        NodeSummary node = client.nodes().require(entry.id());
         if (before.text("Role").equals("worker")) {
             Quorum.check(call, client, List.of(node));
         }

@@ -27,7 +27,7 @@ final class ImageLs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        call.out().list(view(), call.apis().manager().client().images());
+        call.out().list(view(), call.apis().manager().client().images().list());
         return Exit.DONE;
     }
 

@@ -40,7 +40,7 @@ final class ImagePull implements Command {
                         ? RegistryLogins.of(call.io().environment(), image)
                         : Secret.of("");
         Apis apis = call.apis();
-        new Builders(apis.manager().client().nodes()).requireCurrent();
+        new Builders(apis.manager().client().nodes().list()).requireCurrent();
         return Execution.of(call, PlannedChange.create("image", name.name(), "from " + image))
                 .run(() ->
                         ImageCommands.show(

@@ -47,7 +47,7 @@ final class ImagePush implements Command {
                         .map(file -> ImageArchives.ofFile(environment, file))
                         .orElseGet(() -> ImageArchives.ofEngine(environment, image));
         Apis apis = call.apis();
-        new Builders(apis.manager().client().nodes()).requireCurrent();
+        new Builders(apis.manager().client().nodes().list()).requireCurrent();
         return Execution.of(
                         call,
                         PlannedChange.create(

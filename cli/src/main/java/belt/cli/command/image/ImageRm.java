@@ -31,7 +31,7 @@ final class ImageRm implements Command {
     public int run(Call call) throws InterruptedException {
         String name = ImageDelivery.nameFor(call.argument(0)).name();
         Optional<ClusterImageSummary> image =
-                call.apis().manager().client().images().stream()
+                call.apis().manager().client().images().list().stream()
                         .filter(each -> each.names().contains(name))
                         .findFirst();
         List<String> users = image.map(ClusterImageSummary::services).orElse(List.of());

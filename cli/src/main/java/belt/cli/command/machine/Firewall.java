@@ -229,7 +229,7 @@ final class Firewall implements Command {
         }
         try {
             Apis apis = Apis.of(clusterContext);
-            return Optional.of(apis.manager().client().nodes());
+            return Optional.of(apis.manager().client().nodes().list());
         } catch (BeltException e) {
             call.out()
                     .say(

@@ -41,7 +41,7 @@ record MonitorChange(StackPlan plan, Optional<String> push, List<RuleChange> rul
                     new StackRun(call.invocation(), apis).run(plan);
                     if (push.isPresent()) {
                         ClusterClient manager = apis.manager().client();
-                        new PushAddress(manager).set(apis.changes(manager), push.get());
+                        new PushAddress(manager).set(manager, push.get());
                     }
                     then.run();
                 });

@@ -56,7 +56,7 @@ final class MonitorPush implements Command {
                     if (same) {
                         call.out().say("nothing to do");
                     } else {
-                        address.set(apis.changes(client), url);
+                        address.set(client, url);
                     }
                     call.out().answer(result(call, url));
                 });

@@ -73,7 +73,7 @@ final class NetExplain implements Command {
         ClusterClient client = apis.manager().client();
         String word = call.argument(0);
         boolean isPort = PORT.matcher(word).matches();
-        List<ServiceSummary> services = isPort ? client.services() : List.of();
+        List<ServiceSummary> services = isPort ? client.services().list() : List.of();
         String key = word.contains("/") ? word : word + "/tcp";
         ServiceSummary service =
                 isPort
@@ -112,14 +112,15 @@ final class NetExplain implements Command {
     }
 
     private static ServiceSummary client(ClusterClient client, String name, List<String> nodes) {
-        return client.findService(name)
+        return client.services()
+                .find(name)
                 .orElseThrow(() ->
                         hinted(
                                 "there is no node and no service " + name,
                                 name,
                                 Stream.concat(
                                                 nodes.stream(),
-                                                client.services().stream()
+                                                client.services().list().stream()
                                                         .map(ServiceSummary::name))
                                         .toList()));
     }

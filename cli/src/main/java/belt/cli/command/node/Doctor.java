@@ -87,6 +87,7 @@ final class Doctor implements Command {
         try {
             Apis.Reached manager = apis.manager();
             return manager.client()
+                    .cluster()
                     .findTrial()
                     .map(trial -> diagnosis.withTrial(trial, manager.machine().name()))
                     .orElse(diagnosis);
@@ -102,7 +103,7 @@ final class Doctor implements Command {
         Set<String> known = machines.stream().map(Machine::name).collect(Collectors.toSet());
         List<NodeSummary> others;
         try {
-            List<NodeSummary> all = apis.manager().client().nodes();
+            List<NodeSummary> all = apis.manager().client().nodes().list();
             others =
                     all.size() <= known.size()
                             ? List.of()
@@ -154,7 +155,7 @@ final class Doctor implements Command {
         try (var _ = call.interrupts().during("belt doctor --fix")) {
             for (Machine machine : machines) {
                 if (repairs.containsKey(machine.name())) {
-                    long count = apis.changes(apis.of(machine)).repairNetworks();
+                    long count = apis.of(machine).diagnostics().repairNetworks();
                     call.out().say(machine.name() + ": " + count + " repaired");
                 }
             }

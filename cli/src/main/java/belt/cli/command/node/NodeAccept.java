@@ -98,7 +98,7 @@ final class NodeAccept implements Command {
                         progress.expect(candidates.size());
                         for (Candidate each : candidates) {
                             call.interrupts().check();
-                            apis.changes(client).accept(each.node().id());
+                            client.membership().accept(each.node().id());
                             await(call, client, each.node());
                             progress.done(each.node().name(), "is a manager");
                         }
@@ -107,7 +107,7 @@ final class NodeAccept implements Command {
     }
 
     private static List<Candidate> candidates(Call call, ClusterClient client) {
-        List<WaitingNode> waiting = client.waiting();
+        List<WaitingNode> waiting = client.membership().waiting();
         List<Machine> machines = call.cluster().inventory().machines();
         var found = new ArrayList<Candidate>();
         for (String name : call.names(call.arguments())) {
@@ -191,7 +191,7 @@ final class NodeAccept implements Command {
                                 POLL_INTERVAL,
                                 () -> {
                                     call.interrupts().check();
-                                    NodeSummary now = client.requireNode(node.id());
+                                    NodeSummary now = client.nodes().require(node.id());
                                     return now.ready() && now.manager();
                                 });
         if (!in) {

@@ -32,9 +32,9 @@ final class NodeLs implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         Apis.Reached manager = call.apis().manager();
-        List<NodeSummary> nodes = manager.client().nodes();
+        List<NodeSummary> nodes = manager.client().nodes().list();
         boolean csv = call.get(Globals.OUTPUT).equals("csv"); // its ids have no mark
-        var view = NodeTable.view(csv ? "" : manager.client().node().id());
+        var view = NodeTable.view(csv ? "" : manager.client().system().node().id());
         call.find(format)
                 .ifPresentOrElse(
                         text -> call.out().docker(view, nodes, text),

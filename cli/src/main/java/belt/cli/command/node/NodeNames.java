@@ -21,12 +21,13 @@ public final class NodeNames {
     static List<NodeSummary> require(Call call, Apis.Reached manager, List<String> words) {
         ClusterClient client = manager.client();
         if (!Selector.of(words, call.get(Globals.MAX_NAMES)).namesOnly()) {
-            return NodeSelection.nodes(call.invocation(), call.cluster(), words, client.nodes());
+            return NodeSelection.nodes(
+                    call.invocation(), call.cluster(), words, client.nodes().list());
         }
         var nodes = new ArrayList<NodeSummary>();
         List<String> names = call.names(words.isEmpty() ? List.of("self") : words);
         for (String name : names) {
-            nodes.add(require(client, name.equals("self") ? client.node().id() : name));
+            nodes.add(require(client, name.equals("self") ? client.system().node().id() : name));
         }
         return nodes;
     }
@@ -35,14 +36,16 @@ public final class NodeNames {
     /// @throws BeltException.NotFound naming the nearest nodes
     public static NodeSummary require(ClusterClient client, String name) {
         try {
-            return client.requireNode(name);
+            return client.nodes().require(name);
         } catch (BeltException.NotFound e) {
             String hint =
-                    Nearest.hint(name, client.nodes().stream().map(NodeSummary::hostname).toList());
+                    Nearest.hint(
+                            name,
+                            client.nodes().list().stream().map(NodeSummary::hostname).toList());
             throw (hint.isEmpty() ? e : e.withDetail(hint)).withRemedy("belt node ls");
         } catch (BeltException.InvalidInput e) {
             List<String> same =
-                    client.nodes().stream()
+                    client.nodes().list().stream()
                             .filter(node -> node.hostname().equalsIgnoreCase(name))
                             .map(node -> node.id() + " is " + node.state())
                             .toList();

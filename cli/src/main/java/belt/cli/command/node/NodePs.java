@@ -31,7 +31,7 @@ final class NodePs implements Command {
         Apis.Reached manager = call.apis().manager();
         var tasks = new ArrayList<TaskSummary>();
         for (NodeSummary node : NodeNames.require(call, manager, call.arguments())) {
-            tasks.addAll(manager.client().tasks(Map.of("node", List.of(node.id()))));
+            tasks.addAll(manager.client().tasks().list(Map.of("node", List.of(node.id()))));
         }
         new TaskTable(call, manager.client(), options.style(call)).print(tasks);
         return Exit.DONE;

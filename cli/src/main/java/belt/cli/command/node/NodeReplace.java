@@ -51,7 +51,7 @@ final class NodeReplace implements Command {
         try {
             old = NodeNames.require(manager, name);
         } catch (BeltException.NotFound e) {
-            if (NodeReplacement.isOver(manager.nodes(), name, next)) {
+            if (NodeReplacement.isOver(manager.nodes().list(), name, next)) {
                 return finish(call, clusterContext, name, next);
             }
             throw e;

@@ -7,9 +7,9 @@ import belt.cli.command.Opt;
 import belt.cli.command.RelocationGuard;
 import belt.cli.command.Spec;
 import belt.cli.output.Result;
+import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.workspace.invocation.Risks;
@@ -47,7 +47,7 @@ final class NodeRm implements Command {
                 .guarded(guard::confirm)
                 .run(() -> {
                     for (NodeSummary node : nodes) {
-                        remove(call, apis.changes(manager.client()), node);
+                        remove(call, manager.client(), node);
                         guard.reassignClaims(node.hostname()::equals);
                         call.out()
                                 .result(
@@ -57,9 +57,9 @@ final class NodeRm implements Command {
                 });
     }
 
-    private void remove(Call call, ApiChanges changes, NodeSummary node) {
+    private void remove(Call call, ClusterClient changes, NodeSummary node) {
         try {
-            changes.removeNode(node.id(), call.has(force));
+            changes.nodes().remove(node.id(), call.has(force));
         } catch (BeltException.InvalidInput e) {
             throw e.withRemedy(wayOut(node));
         }

@@ -60,7 +60,7 @@ final class NodeRole implements Command {
         return Execution.of(call, nodes, this::planned)
                 .run(() -> {
                     for (NodeSummary node : nodes) {
-                        change(call, apis, manager.client(), node);
+                        change(call, manager.client(), node);
                     }
                 });
     }
@@ -76,7 +76,7 @@ final class NodeRole implements Command {
                         "node", node.hostname(), "role " + node.role() + " → " + role());
     }
 
-    private void change(Call call, Apis apis, ClusterClient client, NodeSummary node)
+    private void change(Call call, ClusterClient client, NodeSummary node)
             throws InterruptedException {
         String name = node.hostname();
         if (node.role().equals(role())) {
@@ -90,7 +90,7 @@ final class NodeRole implements Command {
         if (up) {
             rules.add(name, client);
         }
-        apis.changes(client).changeNode(node.id(), spec -> spec.put(role(), "Role"));
+        client.nodes().change(node.id(), spec -> spec.put(role(), "Role"));
         if (up) {
             call.out()
                     .result(

@@ -92,8 +92,7 @@ final class NodeUpdate implements Command {
                         if (call.find(role).filter(wanted -> wanted == Role.MANAGER).isPresent()) {
                             rules.add(node.hostname(), manager.client());
                         }
-                        apis.changes(manager.client())
-                                .changeNode(node.id(), live -> changed(call, live));
+                        manager.client().nodes().change(node.id(), live -> changed(call, live));
                         if (call.find(role).filter(wanted -> wanted == Role.WORKER).isPresent()) {
                             rules.remove(
                                     node.hostname(),

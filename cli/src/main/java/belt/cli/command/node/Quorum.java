@@ -18,7 +18,8 @@ public final class Quorum {
     /// @return false if the node still votes after the timeout
     static boolean awaitDemotion(Call call, ClusterClient client, NodeSummary node)
             throws InterruptedException {
-        return new Polling(call.invocation()).until(() -> !client.requireNode(node.id()).manager());
+        return new Polling(call.invocation())
+                .until(() -> !client.nodes().require(node.id()).manager());
     }
 
     /// Asks to accept the risk if the quorum would be lost; a plan only names it.
@@ -29,7 +30,7 @@ public final class Quorum {
             return;
         }
         String names = String.join(", ", leaving);
-        var managers = Managers.of(client.nodes());
+        var managers = Managers.of(client.nodes().list());
         if (managers.count() > leaving.size()) { // the cluster refuses to lose its last manager
             managers.toleranceAfter(Set.copyOf(leaving)).ifPresent(call.out()::say);
             Optional<String> loss =

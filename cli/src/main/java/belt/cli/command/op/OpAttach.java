@@ -147,7 +147,12 @@ record OpAttach(CommandRunner runner) implements Command {
     }
 
     private static boolean isRollback(Apis apis, String service) throws InterruptedException {
-        return apis.manager().client().requireService(service).updateState().startsWith("rollback");
+        return apis.manager()
+                .client()
+                .services()
+                .require(service)
+                .updateState()
+                .startsWith("rollback");
     }
 
     private int resume(Call call, ClusterOperation operation) {

@@ -67,7 +67,7 @@ final class OpCancel implements Command {
             String service = operation.id().substring(operation.id().indexOf('/') + 1);
             call.prompt().confirm("Roll the update of " + service + " back?");
             ClusterClient client = apis.manager().client();
-            apis.changes(client).rollbackService(client.requireService(service));
+            client.services().rollback(client.services().require(service));
             call.out().next("belt op attach " + operation.id());
         } else if (operation.state().active()) {
             records.cancel(operation);

@@ -28,7 +28,7 @@ final class OperatorLs implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         Instant now = call.io().clock().instant();
-        call.out().list(view(now), call.apis().manager().client().operators());
+        call.out().list(view(now), call.apis().manager().client().operators().list());
         return Exit.DONE;
     }
 

@@ -66,7 +66,7 @@ final class FileCreate implements Command {
                 .binding(spec)
                 .run(() -> {
                     Apis apis = call.apis();
-                    String id = apis.changes(apis.manager().client()).createFile(kind, spec);
+                    String id = apis.manager().client().files().create(kind, spec);
                     call.out().result(Result.of(kind.word(), name, "created").with("id", id), id);
                     return;
                 });

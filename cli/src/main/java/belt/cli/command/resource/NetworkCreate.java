@@ -70,7 +70,7 @@ final class NetworkCreate implements Command {
                 .binding(body)
                 .run(() -> {
                     Apis apis = call.apis();
-                    String id = apis.changes(apis.manager().client()).createNetwork(body);
+                    String id = apis.manager().client().networks().create(body);
                     call.out().result(Result.of("network", name, "created").with("id", id), id);
                     return;
                 });

@@ -43,7 +43,7 @@ final class ResourceLs implements Command {
     public int run(Call call) throws InterruptedException {
         ClusterClient client = call.apis().manager().client();
         List<Resource> all = kind.list(client);
-        View<Resource> view = view(client.services());
+        View<Resource> view = view(client.services().list());
         call.find(format)
                 .ifPresentOrElse(
                         text -> call.out().docker(view, all, text),

@@ -34,13 +34,13 @@ record ResourceRm(ResourceKind kind) implements Command {
         List<Resource> all = kind.list(client);
         List<Resource> named =
                 call.arguments().stream().map(word -> kind.require(all, word)).distinct().toList();
-        List<ServiceSummary> services = client.services();
+        List<ServiceSummary> services = client.services().list();
         named.forEach(each -> requireUnused(each, services));
         return Execution.of(call, named, each -> PlannedChange.remove(kind.word(), each.name(), ""))
                 .binding(named.stream().map(Resource::id).toList())
                 .run(() -> {
                     for (Resource each : named) {
-                        kind.remove(apis.changes(client), each);
+                        kind.remove(client, each);
                         call.out()
                                 .result(
                                         Result.of(kind.word(), each.name(), "removed")

@@ -72,13 +72,14 @@ final class Logs implements Command {
     }
 
     private static LogStream open(ClusterClient client, String name, long lines, boolean follow) {
-        Optional<ServiceSummary> service = client.findService(name);
+        Optional<ServiceSummary> service = client.services().find(name);
         if (service.isPresent()) {
-            return client.serviceLogs(service.get().id(), lines, follow);
+            return client.logs().service(service.get().id(), lines, follow);
         }
         try {
-            TaskSummary task = findInSlot(client, name).orElseGet(() -> client.requireTask(name));
-            return client.taskLogs(task.id(), lines, follow);
+            TaskSummary task =
+                    findInSlot(client, name).orElseGet(() -> client.tasks().require(name));
+            return client.logs().task(task.id(), lines, follow);
         } catch (BeltException.NotFound e) {
             var problem =
                     new BeltException.NotFound(
@@ -93,7 +94,7 @@ final class Logs implements Command {
     private static Optional<TaskSummary> findInSlot(ClusterClient client, String name) {
         return TaskName.find(name).stream()
                 .flatMap(slot ->
-                        client.findService(slot.service()).stream()
+                        client.services().find(slot.service()).stream()
                                 .flatMap(service -> slot.tasks(client, service).stream()))
                 .filter(task -> !task.nodeId().isEmpty() && !task.desired().equals("ready"))
                 .max(Comparator.comparing(TaskSummary::createdAt));
@@ -114,9 +115,9 @@ final class Logs implements Command {
 
         private String name(String taskId) {
             try {
-                TaskSummary task = client.requireTask(taskId);
-                ServiceSummary service = client.requireService(task.serviceId());
-                NodeSummary node = client.requireNode(task.nodeId());
+                TaskSummary task = client.tasks().require(taskId);
+                ServiceSummary service = client.services().require(task.serviceId());
+                NodeSummary node = client.nodes().require(task.nodeId());
                 return service.name()
                         + "."
                         + TaskName.slotOf(task)

@@ -53,7 +53,7 @@ final class Rebalance implements Command {
             return Exit.DONE;
         }
         Set<String> interrupted =
-                manager.services().stream()
+                manager.services().list().stream()
                         .filter(each ->
                                 each.desired() == 1
                                         && !each.spec()
@@ -88,7 +88,7 @@ final class Rebalance implements Command {
 
     private static BalanceSummary balance(ClusterClient manager, List<String> services) {
         try {
-            return manager.balance(services);
+            return manager.services().balance(services);
         } catch (BeltException.NotFound e) {
             throw new BeltException.Refused(
                             e.code(), "the leader's beltd is too old to move tasks", e)
@@ -110,7 +110,9 @@ final class Rebalance implements Command {
         for (List<String> services :
                 tasks.keySet().stream().gather(Gatherers.windowFixed(SERVICES_AT_ONCE)).toList()) {
             for (String service : services) {
-                apis.changes(apis.manager().client())
+                apis.manager()
+                        .client()
+                        .services()
                         .moveTasks(service, tasks.getOrDefault(service, Map.of()));
             }
             new ConvergenceDisplay(call, apis).await(services);

@@ -115,8 +115,9 @@ final class ServiceCreate implements Command {
                     Apis apis = call.apis();
                     Apis.Reached manager = apis.manager();
                     String id =
-                            apis.changes(manager.client())
-                                    .createService(
+                            manager.client()
+                                    .services()
+                                    .create(
                                             ResourceKind.requireFileIds(manager.client(), wanted),
                                             ServiceFlags.login(call, registryAuth, wanted));
                     // without --name the cluster chooses one

@@ -29,7 +29,7 @@ final class ServiceInspect implements Command {
         ClusterClient client = call.apis().manager().client();
         var documents = new ArrayList<JsonObject>();
         for (String name : call.arguments()) {
-            documents.add(client.serviceDocument(ServiceNames.require(client, name).id()));
+            documents.add(client.services().document(ServiceNames.require(client, name).id()));
         }
         inspection.print(call, "service", documents, ServiceInspect::pretty);
         return Exit.DONE;

@@ -25,7 +25,7 @@ final class ServiceLs implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        List<ServiceSummary> services = call.apis().manager().client().services();
+        List<ServiceSummary> services = call.apis().manager().client().services().list();
         call.find(format)
                 .ifPresentOrElse(
                         text -> call.out().docker(ServiceTable.view(), services, text),

@@ -12,7 +12,7 @@ public final class ServiceNames {
     /// @throws BeltException.NotFound naming the nearest services
     public static ServiceSummary require(ClusterClient client, String name) {
         try {
-            return client.requireService(name);
+            return client.services().require(name);
         } catch (BeltException.NotFound e) {
             throw hinted(e, client, name);
         }
@@ -21,7 +21,8 @@ public final class ServiceNames {
     /// The problem that there is no such service, with the names of the nearest.
     static BeltException hinted(BeltException.NotFound problem, ClusterClient client, String name) {
         String hint =
-                Nearest.hint(name, client.services().stream().map(ServiceSummary::name).toList());
+                Nearest.hint(
+                        name, client.services().list().stream().map(ServiceSummary::name).toList());
         return (hint.isEmpty() ? problem : problem.withDetail(hint)).withRemedy("belt service ls");
     }
 }

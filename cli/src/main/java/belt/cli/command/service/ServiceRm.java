@@ -36,7 +36,7 @@ final class ServiceRm implements Command {
                 .binding(services.stream().map(ServiceSummary::id).toList())
                 .run(() -> {
                     for (int i = 0; i < services.size(); i++) {
-                        apis.changes(client).removeService(services.get(i).id());
+                        client.services().remove(services.get(i).id());
                         call.out()
                                 .result(
                                         Result.of("service", services.get(i).name(), "removed")

@@ -70,8 +70,8 @@ final class ServiceScale implements Command {
                         ServiceSummary service = each.getValue();
                         long replicas = specs.getOrDefault(name, service.desired());
 
-                        apis.changes(client)
-                                .changeService(
+                        client.services()
+                                .change(
                                         service.id(),
                                         spec ->
                                                 spec.put(

@@ -109,10 +109,10 @@ final class ServiceUpdate implements Command {
                 .guarded(guard::confirmUpdate)
                 .run(() -> {
                     if (call.has(rollback)) {
-                        apis.changes(client).rollbackService(seen);
+                        client.services().rollback(seen);
                     } else {
-                        apis.changes(client)
-                                .changeService(
+                        client.services()
+                                .change(
                                         seen.id(),
                                         live -> changed(call, client, seen, live),
                                         ServiceFlags.login(call, registryAuth, spec));

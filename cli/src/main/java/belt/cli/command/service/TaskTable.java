@@ -99,7 +99,7 @@ public final class TaskTable {
         var own = new LinkedHashMap<>(filters);
         if (services.stream().noneMatch(ServiceSummary::isLarge)) {
             own.put("service", services.stream().map(ServiceSummary::id).toList());
-            print(client.tasks(own));
+            print(client.tasks().list(own));
             return;
         }
         var pages = new Pages<>(call.out(), view(), style.format());
@@ -129,7 +129,7 @@ public final class TaskTable {
         long end = first + Math.clamp(first, FIRST_PAGE, PAGE);
         // slots beyond the number of replicas remain when a service is scaled down
         long last = service.isLarge() && first <= service.desired() ? end - 1 : LAST_SLOT;
-        List<TaskSummary> tasks = client.tasks(filters, first, last);
+        List<TaskSummary> tasks = client.tasks().list(filters, first, last);
         pages.add(rows(tasks, names));
         boolean wasAll =
                 tasks.stream().anyMatch(task -> task.slot() > last); // an older manager's answer
@@ -147,7 +147,7 @@ public final class TaskTable {
     private Names names(boolean resolve) {
         Map<String, String> services =
                 resolve
-                        ? client.services().stream()
+                        ? client.services().list().stream()
                                 .collect(Collectors.toMap(ServiceSummary::id, ServiceSummary::name))
                         : Map.of();
         return new Names(services, resolve ? Optional.of(new NodeIndex(client)) : Optional.empty());

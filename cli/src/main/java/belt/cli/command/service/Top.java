@@ -63,7 +63,7 @@ final class Top implements Command {
     private static List<UsageSummary> measure(
             ClusterClient manager, Optional<ServiceSummary> service) {
         try {
-            return service.map(manager::usage).orElseGet(manager::usage);
+            return service.map(manager.services()::usage).orElseGet(manager.services()::usage);
         } catch (BeltException.NotFound e) {
             service.ifPresent(each ->
                     ServiceNames.require(manager, each.name())); // unless it was just removed

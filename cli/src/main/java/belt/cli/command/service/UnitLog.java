@@ -43,7 +43,7 @@ final class UnitLog {
         Machine machine = NodeSelection.of(call.invocation(), List.of(node)).getFirst();
         try {
             Apis apis = Apis.of(call.invocation(), cluster);
-            try (InputStream log = apis.of(machine).unitLog(unit, lines, follow)) {
+            try (InputStream log = apis.of(machine).logs().unit(unit, lines, follow)) {
                 copy(log);
                 return Exit.DONE;
             } catch (BeltException.Unreachable e) {

@@ -82,7 +82,7 @@ final class LiveCluster implements AutoCloseable {
         String name = cluster.get().name();
         try {
             Apis apis = Apis.watching(invocation, cluster.get());
-            ClusterOverview overview = apis.manager().client().overview();
+            ClusterOverview overview = apis.manager().client().system().overview();
             List<String> services = overview.services().stream().map(Service::name).toList();
             return new Seen(name, standing(overview), new Names(machines, services, clusters));
         } catch (BeltException _) {

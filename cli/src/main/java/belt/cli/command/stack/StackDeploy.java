@@ -94,7 +94,8 @@ final class StackDeploy implements Command {
                         VolumeState.read(manager, live.services(), read.services().values()),
                         leftovers);
         claims.notices().forEach(call.out()::warn);
-        StackSpec wanted = FileVersions.resolve(claims.applyTo(read), live, manager::hasContent);
+        StackSpec wanted =
+                FileVersions.resolve(claims.applyTo(read), live, manager.files()::hasContent);
         StackChecks.check(
                 wanted, live, leftovers); // before registries are asked, which may take long
         StackSpec resolved =

@@ -55,7 +55,7 @@ final class Ca implements Command {
         Apis apis = call.apis();
         ClusterClient manager = apis.manager().client();
         if (!call.has(rotate)) {
-            print(call, manager.rootPem());
+            print(call, manager.cluster().rootPem());
             return Exit.DONE;
         }
         return Execution.planned(
@@ -66,10 +66,10 @@ final class Ca implements Command {
                                                 "cluster",
                                                 call.cluster().name(),
                                                 "replace the CA: new certificates for "
-                                                        + manager.nodes().size()
+                                                        + manager.nodes().list().size()
                                                         + " nodes, new join tokens")))
                 .run(() -> {
-                    apis.changes(manager).rotateCa(given);
+                    manager.cluster().rotateCa(given);
                     if (call.has(detach)) {
                         call.out().answer(Result.of("ca", call.cluster().name(), "rotating"));
                     } else {

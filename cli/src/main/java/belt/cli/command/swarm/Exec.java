@@ -111,7 +111,8 @@ final class Exec implements Command {
                 }
                 if (machine.isEmpty()) {
                     throw unknown(
-                            where, client.services().stream().map(ServiceSummary::name).toList());
+                            where,
+                            client.services().list().stream().map(ServiceSummary::name).toList());
                 }
             } catch (BeltException.Unreachable e) {
                 if (machine.isEmpty()) {
@@ -164,7 +165,7 @@ final class Exec implements Command {
     private int inContainer(
             Call call, ClusterState cluster, Apis apis, ClusterClient client, TaskSummary task)
             throws InterruptedException {
-        Machine machine = machine(cluster, client.requireNode(task.nodeId()));
+        Machine machine = machine(cluster, client.nodes().require(task.nodeId()));
         String container = task.document().text("Status", "ContainerStatus", "ContainerID");
         if (container.isEmpty() || task.image().isEmpty()) {
             throw new BeltException.Refused(
@@ -247,13 +248,13 @@ final class Exec implements Command {
     private static Optional<TaskSummary> task(ClusterClient client, String name) {
         Optional<TaskName> slot = TaskName.find(name);
         String wanted = slot.map(TaskName::service).orElse(name);
-        ServiceSummary service = client.findService(wanted).orElse(null);
+        ServiceSummary service = client.services().find(wanted).orElse(null);
         if (service == null) {
             return byId(client, name);
         }
         List<TaskSummary> tasks =
                 slot.map(each -> each.tasks(client, service))
-                        .orElseGet(() -> client.tasks(service, Map.of()).tasks());
+                        .orElseGet(() -> client.tasks().sample(service, Map.of()).tasks());
         if (tasks.isEmpty() && slot.filter(each -> !each.slot().matches("\\d+")).isPresent()) {
             return Optional.empty(); // such as the machine web.example
         }
@@ -274,7 +275,7 @@ final class Exec implements Command {
 
     private static Optional<TaskSummary> byId(ClusterClient client, String name) {
         try {
-            return Optional.of(client.requireTask(name));
+            return Optional.of(client.tasks().require(name));
         } catch (BeltException.NotFound _) {
             return Optional.empty();
         }

@@ -66,7 +66,7 @@ final class Init implements Command {
                                                 : ", address pool " + wanted)))
                 .run(() -> {
                     NodeInfo before;
-                    before = Apis.of(clusterContext).of(machine).node();
+                    before = Apis.of(clusterContext).of(machine).system().node();
                     String id =
                             Joiner.init(
                                     clusterContext,

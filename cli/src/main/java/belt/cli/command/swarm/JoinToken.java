@@ -43,13 +43,13 @@ final class JoinToken implements Command {
     public int run(Call call) throws InterruptedException {
         Role role = Globals.choice(Role.values(), call.argument(0));
         ClusterClient manager = call.apis().manager().client();
-        SwarmTokens tokens = manager.tokens();
+        SwarmTokens tokens = manager.cluster().tokens();
         Secret token = role == Role.MANAGER ? tokens.manager() : tokens.worker();
         if (call.has(quiet) || call.has(Globals.QUIET)) {
             call.out().line(token.reveal());
             return Exit.DONE;
         }
-        String address = manager.node().managers().getFirst();
+        String address = manager.system().node().managers().getFirst();
         call.out()
                 .answer(
                         Result.of("joinToken", Globals.word(role))
@@ -59,7 +59,7 @@ final class JoinToken implements Command {
                                 + Globals.word(role)
                                 + " to this swarm, run the following command:\n",
                         "    docker swarm join --token " + token.reveal() + " " + address + "\n");
-        ManagerPlace.of(call.cluster(), manager.nodes()).stream()
+        ManagerPlace.of(call.cluster(), manager.nodes().list()).stream()
                 .filter(each ->
                         each.publicAddress()
                                 .filter(open -> !open.equals(each.clusterAddress()))

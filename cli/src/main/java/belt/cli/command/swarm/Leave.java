@@ -145,7 +145,7 @@ final class Leave implements Command {
 
     private String leave(Call call, Apis apis, Machine machine) {
         ClusterClient client = apis.of(machine);
-        NodeInfo node = client.node();
+        NodeInfo node = client.system().node();
         if (!node.member()) {
             return "This node is not part of a swarm.";
         }
@@ -154,7 +154,7 @@ final class Leave implements Command {
                     .withDetail("demote it first; the last manager leaves only with --force")
                     .withRemedy("belt node demote " + machine.name());
         }
-        apis.changes(client).leave(call.has(force));
+        client.membership().leave(call.has(force));
         return "Node left the swarm.";
     }
 }

@@ -42,8 +42,8 @@ final class UpSummary {
                             new Result(
                                     file.name(),
                                     changed,
-                                    manager.nodes(),
-                                    manager.services().stream()
+                                    manager.nodes().list(),
+                                    manager.services().list().stream()
                                             .filter(each -> names.contains(each.name()))
                                             .toList(),
                                     answers));
@@ -51,10 +51,10 @@ final class UpSummary {
             RouteReport.show(call, apis, names);
             return;
         }
-        call.out().list(NodeTable.view(""), manager.nodes());
+        call.out().list(NodeTable.view(""), manager.nodes().list());
         for (String service : compose.published().keySet()) {
             call.out().line("");
-            ServiceSummary seen = manager.requireService(service);
+            ServiceSummary seen = manager.services().require(service);
             if (seen.isLarge()) {
                 call.out()
                         .line(

@@ -150,7 +150,7 @@ final class Upgrade implements Command {
                         : NodeSelection.among(
                                 invocation, clusterContext.cluster(), call.arguments(), all);
         List<NodeSummary> nodes;
-        nodes = Apis.of(invocation, clusterContext.cluster()).manager().client().nodes();
+        nodes = Apis.of(invocation, clusterContext.cluster()).manager().client().nodes().list();
         var scope = new Scope(call.has(engine), call.has(system), call.has(reboot));
         var planner = new UpgradePlanner(clusterContext, nodes, scope, call.get(batch));
         UpgradePlan plan =
@@ -179,7 +179,9 @@ final class Upgrade implements Command {
                     if (!drained(nodes, named).isEmpty()) {
                         remindOfDrained(
                                 call,
-                                drained(Apis.of(clusterContext).manager().client().nodes(), named));
+                                drained(
+                                        Apis.of(clusterContext).manager().client().nodes().list(),
+                                        named));
                     }
                     call.out()
                             .next(

@@ -115,7 +115,7 @@ final class MoveCommand implements Command {
                             manager, name, NodeNames.require(manager, call.argument(1)));
             if (call.given(retained)
                     || !volume.services().isEmpty()
-                    || manager.reportedVolumes().values().stream()
+                    || manager.volumes().reported().values().stream()
                             .anyMatch(report -> report.find(name).isPresent())) {
                 return volume;
             }

@@ -53,10 +53,11 @@ final class VolumeBackup implements Command {
                                         backup,
                                         apis.manager()
                                                 .client()
-                                                .requireNode(volume.claim().nodeId()))
+                                                .nodes()
+                                                .require(volume.claim().nodeId()))
                                 .startNew();
                     }
-                    JobStart.start(apis.changes(apis.manager().client()), job);
+                    JobStart.start(apis.manager().client(), job);
                     try (var _ = call.interrupts().watching("belt logs " + job.name())) {
                         new Convergence(call.invocation(), apis).awaitRun(job.name());
                     }

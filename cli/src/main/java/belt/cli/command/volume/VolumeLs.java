@@ -45,13 +45,14 @@ final class VolumeLs implements Command {
                             RetainedTable.view(),
                             RetainedCopy.list(
                                     ClusterContext.of(call.invocation(), call.cluster())));
-            showOutdated(call, manager, manager.reportedVolumes());
+            showOutdated(call, manager, manager.volumes().reported());
             return Exit.DONE;
         }
         List<ClaimedVolume> volumes = ClaimedVolume.list(manager);
         Map<String, BackupHealth> backups =
                 BackupHealth.of(manager, volumes, call.io().clock().instant());
-        Map<String, NodeVolumes> reports = volumes.isEmpty() ? Map.of() : manager.reportedVolumes();
+        Map<String, NodeVolumes> reports =
+                volumes.isEmpty() ? Map.of() : manager.volumes().reported();
         call.out().list(view(backups, reports), volumes);
         showOutdated(call, manager, reports);
         backups.values().stream()
@@ -69,7 +70,7 @@ final class VolumeLs implements Command {
                 .noneMatch(LocalVolume::superseded)) {
             return;
         }
-        for (NodeSummary node : manager.nodes()) {
+        for (NodeSummary node : manager.nodes().list()) {
             for (LocalVolume copy : reports.getOrDefault(node.id(), NodeVolumes.NONE).volumes()) {
                 if (copy.superseded() && !copy.empty()) {
                     call.out()

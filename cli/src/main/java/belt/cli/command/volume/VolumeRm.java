@@ -72,11 +72,11 @@ final class VolumeRm implements Command {
                                     apis.of(
                                             NodeSelection.one(
                                                     call.invocation(), volume.claim().hostname()));
-                            if (node.findVolume(volume.name()).isPresent()) {
-                                apis.changes(node).removeVolume(volume.name());
+                            if (node.volumes().find(volume.name()).isPresent()) {
+                                node.volumes().remove(volume.name());
                             }
                         }
-                        apis.changes(apis.manager().client()).removeClaim(volume.claim());
+                        apis.manager().client().volumes().removeClaim(volume.claim());
                         call.out()
                                 .result(
                                         Result.of("volume", volume.name(), "removed"),
@@ -119,11 +119,9 @@ final class VolumeRm implements Command {
                     Apis apis = call.apis();
                     for (RetainedCopy copy : copies) {
                         copy.requireRemovable(apis.manager().client());
-                        apis.changes(
-                                        apis.of(
-                                                NodeSelection.one(
-                                                        call.invocation(), copy.node().hostname())))
-                                .disk(copy.volume())
+
+                        apis.of(NodeSelection.one(call.invocation(), copy.node().hostname()))
+                                .disk()
                                 .removeCopy(copy.volume(), copy.id());
                         call.out().result(Result.of("copy", copy.id(), "removed"), copy.id());
                     }

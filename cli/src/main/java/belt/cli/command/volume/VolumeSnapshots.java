@@ -38,7 +38,7 @@ final class VolumeSnapshots implements Command {
         ClusterClient manager = apis.manager().client();
         BackupJob job = BackupJob.require(manager, call.argument(0));
         Optional<ClaimSummary> claim =
-                manager.claims().stream()
+                manager.volumes().claims().stream()
                         .filter(each -> each.volume().equals(job.volume()))
                         .findFirst();
         NodeSummary node =

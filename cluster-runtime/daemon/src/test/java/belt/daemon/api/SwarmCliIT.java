@@ -103,7 +103,7 @@ class SwarmCliIT extends ClusterCli {
                 .isEqualTo("drain");
         assertThat(run("node", "promote", "node2"))
                 .isEqualTo("Node node2 promoted to a manager in the swarm.");
-        Await.until("it is one", () -> node.api().requireNode("node2").manager());
+        Await.until("it is one", () -> node.api().nodes().require("node2").manager());
         assertThat(refusal("node", "rm", "node3")).contains("is not down and can't be removed");
         assertThat(run("node", "rm", "--force", "node3")).isEqualTo("node3");
         assertThat(refusal("node", "inspect", "node3")).contains("node node3 not found");
@@ -194,7 +194,7 @@ class SwarmCliIT extends ClusterCli {
         assertThat(run("service", "inspect", "--format", image(), "web")).isEqualTo("hello:2");
         Await.until(
                 "all tasks are replaced",
-                () -> node.api().requireService("web").updateState(),
+                () -> node.api().services().require("web").updateState(),
                 "completed"::equals);
         assertThat(run("service", "ps", "web")).contains(" \\_ web.1");
         run("service", "rollback", "-d", "web");

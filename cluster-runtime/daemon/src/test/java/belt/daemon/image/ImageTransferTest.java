@@ -56,7 +56,10 @@ class ImageTransferTest {
     private static void awaitCopies(TestCluster cluster, long count) {
         Await.until(
                 count + " copies",
-                () -> cluster.api().images().stream().map(ClusterImageSummary::copies).toList(),
+                () ->
+                        cluster.api().images().list().stream()
+                                .map(ClusterImageSummary::copies)
+                                .toList(),
                 List.of(count)::equals);
     }
 
@@ -130,12 +133,13 @@ class ImageTransferTest {
         try (var cluster = cluster(3, 1)) {
             TestNode first = cluster.leader();
             ClusterImage image = made.load(first, "shop");
-            first.api().tagImage(image, _ -> {});
+            first.api().images().tag(image, _ -> {});
             awaitCopies(cluster, 3);
             first.kill();
             TestNode late = cluster.addWorker();
             assertThat(
                             late.api()
+                                    .images()
                                     .distribution(image.name(), Secret.of(""))
                                     .text("Descriptor", "digest"))
                     .isEqualTo(image.digest());

@@ -38,7 +38,8 @@ record MadeImage(List<byte[]> layers) {
                         Map.of("diff_ids", layers.stream().map(MadeImage::digest).toList()));
         String digest =
                 node.api()
-                        .loadImage(
+                        .images()
+                        .load(
                                 out -> {
                                     var tar = new TarOutput(out);
                                     for (int i = 0; i < layers.size(); i++) {

@@ -306,11 +306,11 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public Secret workerToken() {
-        return api().tokens().worker();
+        return api().cluster().tokens().worker();
     }
 
     public Secret managerToken() {
-        return api().tokens().manager();
+        return api().cluster().tokens().manager();
     }
 
     /// The leader's state, for what no route shows.
@@ -336,13 +336,13 @@ public final class TestCluster implements AutoCloseable {
     }
 
     private List<String> unready() {
-        List<NodeSummary> listed = api().nodes();
+        List<NodeSummary> listed = api().nodes().list();
         var unready = new ArrayList<String>();
         for (TestNode node : nodes) {
             if (!node.isRunning()) {
                 continue;
             }
-            var own = node.api().node();
+            var own = node.api().system().node();
             for (NodeSummary each : listed) {
                 if (each.id().equals(own.id())
                         && !(isSettled(each)
@@ -373,7 +373,9 @@ public final class TestCluster implements AutoCloseable {
     /// Waits until the leader has a node in a state: `ready` or `down`.
     public void awaitState(TestNode node, String state) {
         Await.until(
-                node + " is " + state, () -> api().requireNode(node.id()).state(), state::equals);
+                node + " is " + state,
+                () -> api().nodes().require(node.id()).state(),
+                state::equals);
     }
 
     /// Waits until so many tasks of a service are to run and do, and all others have ended or are on nodes that do not
@@ -395,7 +397,7 @@ public final class TestCluster implements AutoCloseable {
     private List<TaskSummary> liveTasks(String service) {
         List<String> silent =
                 nodes.stream().filter(node -> !node.isRunning()).map(TestNode::id).toList();
-        return api().tasks(Map.of("service", List.of(service))).stream()
+        return api().tasks().list(Map.of("service", List.of(service))).stream()
                 .filter(task ->
                         List.of("ready", "running").contains(task.desired())
                                 || (task.running() && !silent.contains(task.nodeId())))

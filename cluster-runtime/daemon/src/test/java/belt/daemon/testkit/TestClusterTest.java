@@ -26,7 +26,7 @@ class TestClusterTest {
     }
 
     private static List<TaskSummary> tasks(TestCluster cluster, String service) {
-        return cluster.api().tasks(Map.of("service", List.of(service)));
+        return cluster.api().tasks().list(Map.of("service", List.of(service)));
     }
 
     private static void awaitError(TestCluster cluster, String service, String error) {
@@ -39,7 +39,7 @@ class TestClusterTest {
     @Test
     void aServiceOutlivesTheLeadersMachine() {
         try (var cluster = TestCluster.start(3, 2)) {
-            assertThat(cluster.node("node2").api().nodes())
+            assertThat(cluster.node("node2").api().nodes().list())
                     .extracting(NodeSummary::hostname, NodeSummary::manager, NodeSummary::state)
                     .containsExactlyInAnyOrder(
                             tuple("node1", true, "ready"),
@@ -47,7 +47,7 @@ class TestClusterTest {
                             tuple("node3", true, "ready"),
                             tuple("node4", false, "ready"),
                             tuple("node5", false, "ready"));
-            cluster.api().createService(service("web", 5));
+            cluster.api().services().create(service("web", 5));
             cluster.awaitRunning("web", 5);
             TestNode lost = cluster.leader();
 
@@ -74,7 +74,7 @@ class TestClusterTest {
                         .workers(1)
                         .heartbeat(Duration.ofMinutes(1))
                         .start()) {
-            cluster.api().createService(service("web", 2));
+            cluster.api().services().create(service("web", 2));
             List<TaskSummary> before = cluster.awaitRunning("web", 2);
             TestNode worker = cluster.node("node2");
 
@@ -84,7 +84,7 @@ class TestClusterTest {
             assertThat(worker.api().ping().version()).isEqualTo("9.9.9+abc");
             Await.until(
                     "the leader knows the new engine",
-                    () -> cluster.api().requireNode("node2").engineVersion(),
+                    () -> cluster.api().nodes().require("node2").engineVersion(),
                     "28.0.1"::equals);
             assertThat(cluster.awaitRunning("web", 2))
                     .extracting(TaskSummary::id)
@@ -98,7 +98,7 @@ class TestClusterTest {
         try (var cluster = TestCluster.start(1, 0)) {
             FakeTasks.Rule missing =
                     cluster.tasks().fail(Step.PREPARE, FakeTask.ofImage("web:1"), "no such image");
-            cluster.api().createService(service("web", 1));
+            cluster.api().services().create(service("web", 1));
             awaitError(cluster, "web", "no such image");
 
             FakeTasks.Rule crash = cluster.tasks().exit(FakeTask.ofService("web"), 3);
@@ -110,14 +110,14 @@ class TestClusterTest {
             crash.lift();
             Await.until(
                     "it is starting",
-                    () -> cluster.api().requireTask(held.id().value()).state().word(),
+                    () -> cluster.api().tasks().require(held.id().value()).state().word(),
                     "starting"::equals);
             assertThat(held.isRunning()).isFalse();
 
             FakeTasks.Rule slow = cluster.tasks().slow(Step.STOP, _ -> true, Duration.ofMillis(50));
             hang.lift();
             assertThat(cluster.awaitRunning("web", 1).getFirst().id()).isEqualTo(held.id().value());
-            cluster.api().removeService("web");
+            cluster.api().services().remove("web");
             assertThat(slow.awaitTask()).isSameAs(held);
             Await.until("it has ended", () -> !held.isRunning());
         }
@@ -134,7 +134,7 @@ class TestClusterTest {
             TestNode fresh = cluster.add();
 
             assertThat(cluster.clientCertificates().resolve("ca.pem")).hasContent(root);
-            assertThat(fresh.api().node().member()).isFalse();
+            assertThat(fresh.api().system().node().member()).isFalse();
             fresh.join(cluster.leader(), cluster.workerToken());
             cluster.awaitState(fresh, "ready");
         }

@@ -1,5 +1,6 @@
 package belt.daemon.testkit;
 
+import belt.client.ChangePolicy;
 import belt.client.ClusterClient;
 import belt.client.link.Patience;
 import belt.client.link.Route;
@@ -73,7 +74,7 @@ public final class TestNode {
                         shared.ports().api(),
                         Route.DIRECT,
                         Patience.of(CONNECT, Duration.ofMinutes(2)),
-                        "");
+                        ChangePolicy.allowedFor(""));
         shared.certificates().issueServer(name, address, folder.resolve("tls"));
     }
 
@@ -159,7 +160,7 @@ public final class TestNode {
 
     /// Returns once it has a session and, as a manager, votes.
     public void join(TestNode manager, Secret token) {
-        api.join(List.of(manager.joinAddress()), token, "");
+        api.membership().join(List.of(manager.joinAddress()), token, "");
     }
 
     /// The inside of the running beltd, for the daemon's own tests.

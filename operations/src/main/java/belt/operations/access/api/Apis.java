@@ -1,5 +1,6 @@
 package belt.operations.access.api;
 
+import belt.client.ChangePolicy;
 import belt.client.ClientProblem;
 import belt.client.ClusterClient;
 import belt.client.Credentials;
@@ -20,6 +21,7 @@ import belt.operations.workspace.cluster.StoppedMachines;
 import belt.operations.workspace.invocation.Connections;
 import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.invocation.Reporter;
+import belt.operations.workspace.state.Access;
 import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.SecretWords;
 import belt.pki.curve.QuickCurve;
@@ -116,7 +118,12 @@ public final class Apis implements Connections.Kept {
     ///
     /// @param certified when the operator's certificate was written: the command may have replaced it
     private record Use(
-            Path cluster, Reporter out, List<String> command, boolean needsEach, long certified) {}
+            Path cluster,
+            Reporter out,
+            Access access,
+            List<String> command,
+            boolean needsEach,
+            long certified) {}
 
     private static Apis shared(Invocation invocation, ClusterState cluster, boolean needsEach) {
         long certified = cluster.certificates().resolve("cert.pem").toFile().lastModified();
@@ -126,6 +133,7 @@ public final class Apis implements Connections.Kept {
                         new Use(
                                 cluster.folder(),
                                 invocation.out(),
+                                invocation.access(),
                                 invocation.command(),
                                 needsEach,
                                 certified),
@@ -174,9 +182,13 @@ public final class Apis implements Connections.Kept {
                                 place.port(),
                                 route,
                                 waits.of(machine.name(), needsEach, () -> true),
-                                "belt "
-                                        + String.join(
-                                                " ", SecretWords.forOthers(invocation.command()))));
+                                new ChangePolicy(
+                                        invocation.access().writes(),
+                                        "belt "
+                                                + String.join(
+                                                        " ",
+                                                        SecretWords.forOthers(
+                                                                invocation.command())))));
     }
 
     /// A stopped machine at a cloud may have lost its address, and a connection would wait for its timeout. Elsewhere the
@@ -211,11 +223,6 @@ public final class Apis implements Connections.Kept {
         }
         ApiRoutes.Place place = place(machine);
         return "tcp://" + IpAddress.withPort(place.host(), place.port());
-    }
-
-    /// What may be changed over an API that {@link #of} or {@link #manager} gave.
-    public ApiChanges changes(ClusterClient client) {
-        return new ApiChanges(client, invocation.access());
     }
 
     /// The operator's certificate, renewed where more than half of its life has passed and the CA's key is at hand.
@@ -336,10 +343,10 @@ public final class Apis implements Connections.Kept {
     /// even if the command was interrupted.
     ///
     /// @param what its result in words: `node1 gets tasks again`
-    public void changeThroughElections(String what, Consumer<ApiChanges> change)
+    public void changeThroughElections(String what, Consumer<ClusterClient> change)
             throws InterruptedException {
         try {
-            change.accept(changes(manager().client()));
+            change.accept(manager().client());
         } catch (BeltException.Unreachable e) {
             if (e.code() != ClientProblem.NO_LEADER) {
                 throw e;
@@ -349,7 +356,7 @@ public final class Apis implements Connections.Kept {
                             what,
                             CoreProblem.DEADLINE,
                             () -> {
-                                change.accept(changes(manager().client()));
+                                change.accept(manager().client());
                                 return true;
                             });
         }

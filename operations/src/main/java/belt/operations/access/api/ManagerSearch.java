@@ -70,7 +70,7 @@ record ManagerSearch(Invocation invocation, ClusterState cluster) {
     private Optional<List<NodeSummary>> findNodes(List<Apis.Reached> answering) {
         for (Apis.Reached manager : answering.stream().filter(Apis.Reached::manager).toList()) {
             try {
-                return Optional.of(manager.client().nodes());
+                return Optional.of(manager.client().nodes().list());
             } catch (BeltException e) {
                 invocation.out().detail(manager.machine().name() + ": " + e.getMessage());
                 if (manager.standing().leaderless()) {

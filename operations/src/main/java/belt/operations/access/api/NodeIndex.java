@@ -29,7 +29,7 @@ public final class NodeIndex {
 
     public List<NodeSummary> all() {
         if (all == null) {
-            all = noted(client.nodes());
+            all = noted(client.nodes().list());
         }
         return all;
     }
@@ -51,12 +51,15 @@ public final class NodeIndex {
         }
         for (int from = 0; from < unread.size(); from += IDS_IN_A_REQUEST) {
             noted(
-                    client.nodes(
-                            Map.of(
-                                    "id",
-                                    unread.subList(
-                                            from,
-                                            Math.min(unread.size(), from + IDS_IN_A_REQUEST)))));
+                    client.nodes()
+                            .list(
+                                    Map.of(
+                                            "id",
+                                            unread.subList(
+                                                    from,
+                                                    Math.min(
+                                                            unread.size(),
+                                                            from + IDS_IN_A_REQUEST)))));
         }
     }
 
@@ -67,7 +70,7 @@ public final class NodeIndex {
 
     /// The first with exactly this host name.
     public Optional<NodeSummary> findNamed(String name) {
-        return (all == null ? noted(client.nodes(Map.of("name", List.of(name)))) : all)
+        return (all == null ? noted(client.nodes().list(Map.of("name", List.of(name)))) : all)
                 .stream().filter(node -> node.hostname().equals(name)).findFirst();
     }
 

@@ -201,7 +201,7 @@ public final class NodeSelection {
             Apis apis = Apis.of(invocation, cluster);
             for (Apis.Reached each : apis.answering(some)) {
                 if (each.manager()) {
-                    return Optional.of(each.client().nodes());
+                    return Optional.of(each.client().nodes().list());
                 }
             }
         } catch (BeltException.Unreachable e) {

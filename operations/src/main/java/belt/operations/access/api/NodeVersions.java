@@ -46,7 +46,7 @@ public record NodeVersions(
 
     private static NodeVersions read(String node, ClusterClient client) {
         String beltd = client.ping().version();
-        JsonObject engine = client.version();
+        JsonObject engine = client.system().version();
         return new NodeVersions(
                 node, beltd, engine.text("Version"), engine.text("KernelVersion"), "");
     }

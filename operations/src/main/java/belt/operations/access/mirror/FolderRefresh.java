@@ -61,7 +61,7 @@ public final class FolderRefresh {
                         Share.of(cluster),
                         invocation.out(),
                         invocation.environment().clock());
-        Mirror.News news = mirror.fetch(manager::mirror);
+        Mirror.News news = mirror.fetch(manager.mirror()::read);
         if (news.isEmpty()) {
             return;
         }

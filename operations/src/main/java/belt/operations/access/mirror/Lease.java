@@ -5,7 +5,6 @@ import belt.client.mirror.LeaseAnswer;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.RandomId;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.CreatorLabel;
 import belt.operations.workspace.cluster.LentKeys;
@@ -99,7 +98,7 @@ final class Lease {
             Optional<String> other = ask(manager.get());
             if (other.isEmpty()) {
                 if (replacing) {
-                    mirror.beginAnew(manager.get().mirror(share.classes(), 0));
+                    mirror.beginAnew(manager.get().mirror().read(share.classes(), 0));
                     push(manager.get(), Agreed.markOf(cluster).managers());
                 } else {
                     synchronize(manager.get(), true);
@@ -135,13 +134,8 @@ final class Lease {
     /// @return who else has the lease
     private Optional<String> ask(ClusterClient manager) {
         LeaseAnswer answer =
-                changes(manager)
-                        .leaseMirror(
-                                holder,
-                                cluster.read(FILE).orElse("").strip(),
-                                who(),
-                                command,
-                                TIME);
+                manager.mirror()
+                        .lease(holder, cluster.read(FILE).orElse("").strip(), who(), command, TIME);
         if (!answer.granted()) {
             return Optional.of("'" + answer.command() + "' of " + answer.who());
         }
@@ -171,7 +165,7 @@ final class Lease {
     /// @param idle whether the command leaves the folder alone now, so that changes of others may be written to it
     /// @return whether the mirror has the folder's changes
     private boolean synchronize(ClusterClient manager, boolean idle) {
-        Mirror.News news = mirror.fetch(manager::mirror);
+        Mirror.News news = mirror.fetch(manager.mirror()::read);
         if (!news.exists()) {
             if (share != Share.OWNER) {
                 return false; // a personal folder may be an old copy, and has no keys
@@ -188,11 +182,7 @@ final class Lease {
     }
 
     private void push(ClusterClient manager, List<String> managers) {
-        mirror.push(managers, parts -> changes(manager).writeMirror(holder, TIME, parts));
-    }
-
-    private ApiChanges changes(ClusterClient manager) {
-        return new ApiChanges(manager, context.access());
+        mirror.push(managers, parts -> manager.mirror().write(holder, TIME, parts));
     }
 
     /// Renews it from now on.
@@ -223,7 +213,7 @@ final class Lease {
             }
             ClusterClient manager = found.get();
             if (held) {
-                changes(manager).writeMirror(holder, TIME, Map.of());
+                manager.mirror().write(holder, TIME, Map.of());
             } else if (isContested(manager)) {
                 return;
             }
@@ -231,7 +221,7 @@ final class Lease {
                 sent = synchronize(manager, last) && last;
             } finally {
                 if (last) {
-                    changes(manager).writeMirror(holder, Duration.ZERO, Map.of());
+                    manager.mirror().write(holder, Duration.ZERO, Map.of());
                     cluster.delete(FILE);
                 }
             }

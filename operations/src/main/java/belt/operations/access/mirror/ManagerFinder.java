@@ -157,7 +157,10 @@ final class ManagerFinder implements Connections.Kept {
         try {
             return find().map(manager ->
                             Entries.unpackAll(
-                                    manager.mirror(List.of(Entries.KEYS), 0).contents().values()))
+                                    manager.mirror()
+                                            .read(List.of(Entries.KEYS), 0)
+                                            .contents()
+                                            .values()))
                     .orElse(Map.of());
         } catch (BeltException _) {
             return Map.of(); // who needs them says so

@@ -1,5 +1,6 @@
 package belt.operations.access.mirror;
 
+import belt.client.ChangePolicy;
 import belt.client.ClusterClient;
 import belt.client.Credentials;
 import belt.client.link.Patience;
@@ -89,7 +90,7 @@ public record ManagerLogin(String user, String host, int port) {
                             ClusterClient.PORT,
                             _ -> routes.socketOf(machine),
                             Patience.of(timeout, timeout),
-                            "")) {
+                            ChangePolicy.READ_ONLY)) {
                 return MirroredFolder.fetch(client);
             }
         } finally {

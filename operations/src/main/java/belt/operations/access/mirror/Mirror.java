@@ -1,6 +1,5 @@
 package belt.operations.access.mirror;
 
-import belt.client.ClusterClient;
 import belt.client.mirror.MirrorParts;
 import belt.core.Bytes;
 import belt.core.RandomId;
@@ -53,7 +52,7 @@ final class Mirror {
     /// A manager's answer to a question for the mirror.
     @FunctionalInterface
     interface Source {
-        /// As {@link ClusterClient#mirror}.
+        /// As {@link belt.client.MirrorClient#read}.
         MirrorParts parts(List<String> classes, long since);
     }
 

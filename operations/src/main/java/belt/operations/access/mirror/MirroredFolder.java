@@ -38,7 +38,7 @@ public final class MirroredFolder {
 
         MirrorParts parts;
         try {
-            parts = manager.mirror(Share.OWNER.classes(), 0);
+            parts = manager.mirror().read(Share.OWNER.classes(), 0);
         } catch (BeltException.NotFound e) {
             throw new BeltException.NotFound(
                     StateProblem.NO_MIRROR,

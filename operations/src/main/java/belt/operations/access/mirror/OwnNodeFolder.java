@@ -1,5 +1,6 @@
 package belt.operations.access.mirror;
 
+import belt.client.ChangePolicy;
 import belt.client.ClusterClient;
 import belt.client.Credentials;
 import belt.client.link.Patience;
@@ -34,7 +35,7 @@ public final class OwnNodeFolder {
                             ClusterClient.PORT,
                             _ -> UnixLink.open(Path.of(NodePaths.SOCKET)),
                             Patience.of(timeout, timeout),
-                            "")) {
+                            ChangePolicy.READ_ONLY)) {
                 mirrored = MirroredFolder.fetch(client);
             }
         } finally {

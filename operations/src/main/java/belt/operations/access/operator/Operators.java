@@ -8,7 +8,6 @@ import belt.core.CoreProblem;
 import belt.core.Nearest;
 import belt.core.Outcome;
 import belt.core.Words;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.access.ssh.AdminKeys;
 import belt.operations.access.ssh.KeyDelivery;
@@ -53,21 +52,21 @@ public final class Operators {
     private final ClusterContext context;
     private final ClusterState cluster;
     private final ClusterClient manager;
-    private final ApiChanges changes;
+
     private final InstantSource clock;
 
-    private Operators(ClusterContext context, Apis apis, ClusterClient manager) {
+    private Operators(ClusterContext context, ClusterClient manager) {
         this.context = context;
         this.cluster = context.cluster();
         this.manager = manager;
-        this.changes = apis.changes(manager);
+
         this.clock = context.environment().clock();
     }
 
     /// @throws BeltException.Unreachable if no manager answers
     public static Operators of(ClusterContext context) throws InterruptedException {
         Apis apis = Apis.of(context);
-        return new Operators(context, apis, apis.manager().client());
+        return new Operators(context, apis.manager().client());
     }
 
     /// What a new operator needs.
@@ -156,14 +155,15 @@ public final class Operators {
     }
 
     private void add(X509Certificate certificate, Operator operator) {
-        changes.addOperator(
-                new OperatorSummary(
-                        serial(certificate),
-                        operator.name(),
-                        operator.role().toString(),
-                        clock.instant(),
-                        certificate.getNotAfter().toInstant(),
-                        null));
+        manager.operators()
+                .add(
+                        new OperatorSummary(
+                                serial(certificate),
+                                operator.name(),
+                                operator.role().toString(),
+                                clock.instant(),
+                                certificate.getNotAfter().toInstant(),
+                                null));
     }
 
     private static String serial(X509Certificate certificate) {
@@ -175,7 +175,7 @@ public final class Operators {
     ///
     /// @throws BeltException.NotFound if the cluster never knew one
     public List<OperatorSummary> valid(String name) {
-        List<OperatorSummary> all = manager.operators();
+        List<OperatorSummary> all = manager.operators().list();
         List<OperatorSummary> own = all.stream().filter(each -> each.name().equals(name)).toList();
         if (own.isEmpty()) {
             var problem =
@@ -198,7 +198,7 @@ public final class Operators {
     }
 
     private Set<String> revoked() {
-        return manager.operators().stream()
+        return manager.operators().list().stream()
                 .filter(each -> each.revoked() != null)
                 .map(OperatorSummary::serial)
                 .collect(Collectors.toSet());
@@ -218,13 +218,13 @@ public final class Operators {
                 cluster.read("certs/cert.pem")
                         .map(text -> serial(Pem.certificates(text).getFirst()))
                         .orElse("");
-        serials.stream().filter(serial -> !serial.equals(own)).forEach(changes::revokeOperator);
+        serials.stream().filter(serial -> !serial.equals(own)).forEach(manager.operators()::revoke);
         try {
             if (cluster.isShared()) {
                 takeKeys(serials, lock);
             }
         } finally {
-            serials.stream().filter(own::equals).forEach(changes::revokeOperator);
+            serials.stream().filter(own::equals).forEach(manager.operators()::revoke);
         }
     }
 

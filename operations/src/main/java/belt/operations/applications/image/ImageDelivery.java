@@ -8,7 +8,6 @@ import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Secret;
 import belt.model.image.ClusterImage;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
 import belt.operations.workspace.invocation.Invocation;
@@ -85,8 +84,8 @@ public record ImageDelivery(Invocation invocation, Apis apis) {
         var log = new BuildLog(invocation.out());
         try {
             return stoppable(() ->
-                    apis.changes(client)
-                            .buildImage(
+                    client.images()
+                            .build(
                                     source.options(),
                                     out -> source.send(watched(out)),
                                     piece -> {
@@ -108,15 +107,16 @@ public record ImageDelivery(Invocation invocation, Apis apis) {
     ///
     /// @return the name, pinned
     public ClusterImage push(ClusterImage name, Upload archive) throws InterruptedException {
-        ApiChanges manager = manager();
+        ClusterClient manager = manager();
         return tag(
                 name.pinned(
                         stored(
                                 name,
                                 () ->
-                                        manager.loadImage(
-                                                out -> archive.writeTo(watched(out)),
-                                                _ -> check()))));
+                                        manager.images()
+                                                .load(
+                                                        out -> archive.writeTo(watched(out)),
+                                                        _ -> check()))));
     }
 
     /// Has one node pull an image for all.
@@ -124,15 +124,16 @@ public record ImageDelivery(Invocation invocation, Apis apis) {
     /// @return the name, pinned
     public ClusterImage pull(ClusterImage name, String image, Secret login)
             throws InterruptedException {
-        ApiChanges manager = manager();
-        return tag(name.pinned(stored(name, () -> manager.pullImage(image, login, _ -> check()))));
+        ClusterClient manager = manager();
+        return tag(
+                name.pinned(stored(name, () -> manager.images().pull(image, login, _ -> check()))));
     }
 
     /// Removes a name from all connected managers. The leader may copy it back between two of them, so this repeats until it is gone.
     public void untag(String name) throws InterruptedException {
         ClusterClient manager = apis.manager().client();
         List<ClusterClient> managers =
-                manager.nodes().stream()
+                manager.nodes().list().stream()
                         .filter(node -> node.manager() && node.ready())
                         .flatMap(node -> apis.findMachine(node.hostname()).stream())
                         .map(apis::of)
@@ -142,24 +143,24 @@ public record ImageDelivery(Invocation invocation, Apis apis) {
                         "no manager has the name " + name,
                         CoreProblem.DEADLINE,
                         () -> {
-                            managers.forEach(each -> apis.changes(each).untagImage(name));
-                            return manager.images().stream()
+                            managers.forEach(each -> each.images().untag(name));
+                            return manager.images().list().stream()
                                     .noneMatch(image -> image.names().contains(name));
                         });
     }
 
     private ClusterImage tag(ClusterImage image) throws InterruptedException {
-        ApiChanges manager = manager();
+        ClusterClient manager = manager();
         return stored(
                 image,
                 () -> {
-                    manager.tagImage(image, _ -> check());
+                    manager.images().tag(image, _ -> check());
                     return image;
                 });
     }
 
-    private ApiChanges manager() throws InterruptedException {
-        return apis.changes(apis.manager().client());
+    private ClusterClient manager() throws InterruptedException {
+        return apis.manager().client();
     }
 
     private <T> T stored(ClusterImage image, Supplier<T> request) throws InterruptedException {

@@ -71,7 +71,7 @@ public final class MonitorStack {
     /// @param port of Grafana on that node
     public StackSpec spec(Database database, String node, int port) {
         if (database == Database.INFLUXDB) {
-            manager.requireNode(node);
+            manager.nodes().require(node);
         }
         Path compose = clusterContext.environment().home().resolve(database.compose);
         var values =
@@ -204,7 +204,7 @@ public final class MonitorStack {
     }
 
     private List<String> managers() {
-        return manager.nodes().stream()
+        return manager.nodes().list().stream()
                 .filter(NodeSummary::manager)
                 .map(each -> each.address() + ":" + ClusterClient.PORT)
                 .limit(MANAGERS)

@@ -5,7 +5,6 @@ import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.client.SharedFile;
 import belt.core.RandomId;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.workspace.state.SecretWords;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -20,7 +19,7 @@ public record PushAddress(ClusterClient manager) {
     private static final String SECRET = "belt-influx-";
 
     private String label() {
-        return manager.cluster().text("Spec", "Labels", LABEL);
+        return manager.cluster().inspect().text("Spec", "Labels", LABEL);
     }
 
     /// Without its password; empty if nothing is sent.
@@ -41,32 +40,34 @@ public record PushAddress(ClusterClient manager) {
 
     /// Managers of the release before sites take the label as it is.
     private boolean leadersReadSecrets() {
-        return manager.nodes().stream()
+        return manager.nodes().list().stream()
                 .filter(NodeSummary::manager)
                 .allMatch(NodeSummary::knowsSites);
     }
 
     /// @param url empty for none
-    public void set(ApiChanges changes, String url) {
+    public void set(ClusterClient changes, String url) {
         List<SharedFile> former =
-                manager.files(SharedFile.Kind.SECRET).stream()
+                manager.files().list(SharedFile.Kind.SECRET).stream()
                         .filter(each -> each.labels().containsKey(LABEL))
                         .toList();
         String label = url;
         if (hasPassword(url) && leadersReadSecrets()) {
             String name = SECRET + RandomId.next();
-            changes.createFile(
-                    SharedFile.Kind.SECRET,
-                    JsonObject.empty()
-                            .put(name, "Name")
-                            .put(Map.of(LABEL, ""), "Labels")
-                            .put(
-                                    Base64.getEncoder()
-                                            .encodeToString(url.getBytes(StandardCharsets.UTF_8)),
-                                    "Data"));
+            changes.files()
+                    .create(
+                            SharedFile.Kind.SECRET,
+                            JsonObject.empty()
+                                    .put(name, "Name")
+                                    .put(Map.of(LABEL, ""), "Labels")
+                                    .put(
+                                            Base64.getEncoder()
+                                                    .encodeToString(
+                                                            url.getBytes(StandardCharsets.UTF_8)),
+                                            "Data"));
             label = SecretWords.redacted(url) + "#" + name;
         }
-        changes.setClusterLabel(LABEL, label);
-        former.forEach(each -> changes.removeFile(SharedFile.Kind.SECRET, each.id()));
+        changes.cluster().setLabel(LABEL, label);
+        former.forEach(each -> changes.files().remove(SharedFile.Kind.SECRET, each.id()));
     }
 }

@@ -22,7 +22,7 @@ public final class ChangeRecorder {
     /// @throws BeltException.NotFound if nothing was changed since that is still there
     public static ClusterObjects record(ClusterClient client, long since) {
         Map<String, String> networkNames =
-                client.networks().stream()
+                client.networks().list().stream()
                         .collect(
                                 Collectors.toMap(
                                         NetworkSummary::id, NetworkSummary::name, (a, _) -> a));
@@ -31,7 +31,7 @@ public final class ChangeRecorder {
         var nodes = new LinkedHashMap<String, JsonObject>();
         Map<String, Map<String, JsonObject>> kinds =
                 Map.of("network", networks, "service", services, "node", nodes);
-        for (HistoryEntry entry : client.history()) {
+        for (HistoryEntry entry : client.system().history()) {
             Map<String, JsonObject> objects = kinds.get(entry.kind());
             if (entry.number() < since || objects == null) {
                 continue;

@@ -4,7 +4,6 @@ import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.relocation.Forecast;
@@ -48,7 +47,7 @@ public record ObjectPlan(
                 .forEach((name, wanted) -> {
                     NodeSummary node;
                     try {
-                        node = client.requireNode(name);
+                        node = client.nodes().require(name);
                     } catch (BeltException.NotFound _) {
                         changes.add(
                                 PlannedChange.keep(
@@ -80,7 +79,7 @@ public record ObjectPlan(
         }
         Forecast forecast = Forecast.of(client).changeServices(stack.updates());
         nodes.forEach((name, wanted) -> {
-            NodeSummary node = client.requireNode(name);
+            NodeSummary node = client.nodes().require(name);
             forecast.change(node, over(node.spec(), wanted));
         });
         return forecast.result();
@@ -95,7 +94,7 @@ public record ObjectPlan(
     /// Does it.
     public void run(Invocation invocation, Apis apis) throws InterruptedException {
         new StackRun(invocation, apis).run(stack);
-        ApiChanges changes = apis.changes(apis.manager().client());
-        nodes.forEach((name, wanted) -> changes.changeNode(name, spec -> over(spec, wanted)));
+        ClusterClient changes = apis.manager().client();
+        nodes.forEach((name, wanted) -> changes.nodes().change(name, spec -> over(spec, wanted)));
     }
 }

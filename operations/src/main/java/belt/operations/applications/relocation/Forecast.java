@@ -73,7 +73,7 @@ public final class Forecast {
         this.client = client;
         tasks = new TaskPlaces(client);
         scheduling = new Scheduling(client, tasks);
-        for (NodeSummary node : client.nodes()) {
+        for (NodeSummary node : client.nodes().list()) {
             nodes.put(node.id(), PlannedNode.of(node));
             // after an election nodes are unknown until their next heartbeat
             if (!node.state().equals("down") && node.availability().equals("active")) {
@@ -84,11 +84,11 @@ public final class Forecast {
             }
         }
 
-        for (ServiceSummary service : client.services()) {
+        for (ServiceSummary service : client.services().list()) {
             services.put(service.id(), service);
             scheduling.put(service.id(), service.spec());
         }
-        claims = new ForecastClaims(client.claims(), services.values());
+        claims = new ForecastClaims(client.volumes().claims(), services.values());
     }
 
     /// @param client a manager's
@@ -297,11 +297,12 @@ public final class Forecast {
 
     /// If the current data is on another node, starting over would hide it. The task waits, and `belt why` names that node.
     private boolean hasSuccessor(VolumeGroup group) {
-        Map<String, NodeVolumes> reports = client.reportedVolumes();
+        Map<String, NodeVolumes> reports = client.volumes().reported();
         return group.volumes().stream()
                 .flatMap(volume -> claims.find(volume).stream())
                 .flatMap(claim -> claim.successors(reports).stream())
-                .anyMatch(id -> client.nodes().stream().anyMatch(node -> node.id().equals(id)));
+                .anyMatch(id ->
+                        client.nodes().list().stream().anyMatch(node -> node.id().equals(id)));
     }
 
     /// The tasks that use a group's volumes, or wait for them.
@@ -542,7 +543,7 @@ public final class Forecast {
     /// Whether a node still has the data that a claim left behind when it was reassigned without a copy.
     private boolean hasOtherData(PlannedNode node, ClaimSummary claim) {
         if (reports == null) {
-            reports = client.reportedVolumes();
+            reports = client.volumes().reported();
         }
         VolumeIdentity claimed = claim.identity();
         return claimed != null

@@ -56,10 +56,10 @@ public final class Room {
     public Room(ClusterClient client, List<NodeSummary> nodes) {
         this.client = client;
         this.nodes = nodes;
-        this.claims = client.claims();
+        this.claims = client.volumes().claims();
         this.tasks = new TaskPlaces(client);
         this.scheduling = new Scheduling(client, tasks);
-        for (ServiceSummary service : client.services()) {
+        for (ServiceSummary service : client.services().list()) {
             services.put(service.id(), service);
             scheduling.put(service.id(), service.spec());
         }
@@ -115,7 +115,7 @@ public final class Room {
                                 .count();
         // else the scheduler is about to place them
         return count > 0
-                        && client.placement(service).stream()
+                        && client.services().placement(service).stream()
                                 .noneMatch(node -> node.obstacles().isEmpty())
                 ? count
                 : 0;

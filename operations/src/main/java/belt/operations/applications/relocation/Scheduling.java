@@ -84,7 +84,7 @@ final class Scheduling {
         try {
             // the best one last: a machine that was made again shares its name with a node that is
             // down
-            for (NodeVerdict each : client.placement(service).reversed()) {
+            for (NodeVerdict each : client.services().placement(service).reversed()) {
                 // the forecast follows claims itself
                 each.obstacles().stream()
                         .filter(obstacle -> obstacle.volume().isEmpty())

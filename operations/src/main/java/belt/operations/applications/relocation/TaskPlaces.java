@@ -35,7 +35,7 @@ final class TaskPlaces {
         asked.addAll(open);
         for (int at = 0; at < open.size(); at += AT_ONCE) {
             List<String> some = open.subList(at, Math.min(open.size(), at + AT_ONCE));
-            for (TaskSummary task : client.tasks(Map.of(filter, some))) {
+            for (TaskSummary task : client.tasks().list(Map.of(filter, some))) {
                 if (seen.add(task.id())) {
                     all(task.nodeId()).add(task);
                 }

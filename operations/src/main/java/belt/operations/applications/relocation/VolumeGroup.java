@@ -96,7 +96,7 @@ public record VolumeGroup(List<String> volumes, List<ServiceVolumes> services) {
     /// The active node with the fewest claims that can run all services next to its other tasks.
     public Optional<NodeSummary> findNode(ClusterClient manager) {
         var others = new HashMap<String, Placement>();
-        for (ServiceSummary service : manager.services()) {
+        for (ServiceSummary service : manager.services().list()) {
             Placement placement = Placement.of(service.spec());
             if (placement.needsRoom() && !serviceNames().contains(service.name())) {
                 others.put(service.id(), placement);
@@ -105,10 +105,10 @@ public record VolumeGroup(List<String> volumes, List<ServiceVolumes> services) {
         var tasks = new TaskPlaces(manager);
         tasks.read("service", others.keySet());
         Map<String, Long> claims =
-                manager.claims().stream()
+                manager.volumes().claims().stream()
                         .collect(
                                 Collectors.groupingBy(ClaimSummary::nodeId, Collectors.counting()));
-        return manager.nodes().stream()
+        return manager.nodes().list().stream()
                 .filter(node -> node.ready() && node.availability().equals("active"))
                 .filter(node -> !node.engineVersion().isEmpty())
                 .filter(node ->

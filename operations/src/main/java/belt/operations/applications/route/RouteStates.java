@@ -43,12 +43,13 @@ public final class RouteStates {
 
     private RouteStates(ClusterClient client, Instant now) {
         this.proxy =
-                client.findService(ProxyLabels.SERVICE)
+                client.services()
+                        .find(ProxyLabels.SERVICE)
                         .filter(each -> ProxyLabels.isProxy(each.labels()));
         this.tasks =
-                proxy.map(each -> client.tasks(Map.of("service", List.of(each.id()))))
+                proxy.map(each -> client.tasks().list(Map.of("service", List.of(each.id()))))
                         .orElse(List.of());
-        this.secrets = client.files(SharedFile.Kind.SECRET);
+        this.secrets = client.files().list(SharedFile.Kind.SECRET);
         this.now = now;
         this.client = client;
     }
@@ -76,7 +77,9 @@ public final class RouteStates {
         while (true) {
             ClusterClient client = apis.manager().client();
             List<ServiceSummary> services =
-                    client.services().stream().filter(each -> names.contains(each.name())).toList();
+                    client.services().list().stream()
+                            .filter(each -> names.contains(each.name()))
+                            .toList();
             List<RouteState> states = of(client, services, clock.instant());
             List<String> awaited =
                     states.stream()
@@ -127,7 +130,7 @@ public final class RouteStates {
     }
 
     private String leadersLog() {
-        return client.nodes().stream()
+        return client.nodes().list().stream()
                 .filter(NodeSummary::leader)
                 .findFirst()
                 .map(leader -> "belt logs --unit beltd " + leader.hostname())

@@ -117,7 +117,7 @@ public final class Convergence {
                         CoreProblem.DEADLINE,
                         () -> {
                             ClusterClient client = apis.manager().client();
-                            ServiceSummary now = client.requireService(dependency.service());
+                            ServiceSummary now = client.services().require(dependency.service());
                             if (changed && now.updateState().startsWith("rollback")) {
                                 var problem =
                                         new BeltException.OperationFailed(
@@ -145,7 +145,7 @@ public final class Convergence {
                         CoreProblem.DEADLINE,
                         () -> {
                             ClusterClient client = apis.manager().client();
-                            ServiceSummary now = client.requireService(job);
+                            ServiceSummary now = client.services().require(job);
                             return wait.isDone(
                                     client, now, JobRun.of(now, tasks(client, now)), Progress.NONE);
                         });
@@ -175,7 +175,7 @@ public final class Convergence {
         }
 
         boolean isOver(ClusterClient client, Progress progress) {
-            ServiceSummary now = client.requireService(service);
+            ServiceSummary now = client.services().require(service);
             name = now.name();
             TaskSummary.Sample sample = sample(client, now);
             List<TaskSummary> tasks = sample.tasks();
@@ -242,7 +242,7 @@ public final class Convergence {
                     // a new leader places no task on nodes that have not found it yet
                     .filter(stall ->
                             !stall.attempts().isEmpty()
-                                    || client.nodes().stream()
+                                    || client.nodes().list().stream()
                                             .noneMatch(node ->
                                                     node.state().equals("unknown")
                                                             && !node.waits()))
@@ -255,7 +255,8 @@ public final class Convergence {
 
         private boolean machinesMayCome(ClusterClient client) {
             Instant now = invocation.environment().clock().instant();
-            GroupStatus status = GroupStatus.in(client.cluster().textMap("Spec", "Labels"));
+            GroupStatus status =
+                    GroupStatus.in(client.cluster().inspect().textMap("Spec", "Labels"));
             if (controllerSeen == null || !status.doing().isEmpty()) {
                 controllerSeen = now;
             }
@@ -283,7 +284,7 @@ public final class Convergence {
     }
 
     private static TaskSummary.Sample sample(ClusterClient client, ServiceSummary service) {
-        return client.tasks(service, Map.of("_up-to-date", List.of("true")));
+        return client.tasks().sample(service, Map.of("_up-to-date", List.of("true")));
     }
 
     private static Duration monitor(ServiceSummary service) {
@@ -322,7 +323,7 @@ public final class Convergence {
     private static Count count(
             ClusterClient client, ServiceSummary service, TaskSummary.Sample sample) {
         Set<String> usable =
-                client.nodes().stream()
+                client.nodes().list().stream()
                         .filter(node -> !node.state().equals("down"))
                         .map(NodeSummary::id)
                         .collect(Collectors.toSet());
@@ -389,10 +390,10 @@ public final class Convergence {
         if (bySlot.isEmpty()) {
             // either no node is meant, or the managers have not evaluated the nodes yet
             boolean none =
-                    client.nodes().stream()
+                    client.nodes().list().stream()
                                     .noneMatch(
                                             node -> node.state().equals("unknown") && !node.waits())
-                            && client.placement(service).stream()
+                            && client.services().placement(service).stream()
                                     .noneMatch(node -> node.obstacles().isEmpty());
             return none ? 0 : -1;
         }

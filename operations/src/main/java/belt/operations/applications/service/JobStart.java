@@ -1,8 +1,8 @@
 package belt.operations.applications.service;
 
+import belt.client.ClusterClient;
 import belt.client.ServiceField;
 import belt.client.ServiceSummary;
-import belt.operations.access.api.ApiChanges;
 
 /// Starts runs of jobs whose spec stays as it is.
 public final class JobStart {
@@ -11,10 +11,9 @@ public final class JobStart {
     /// Runs a job again whose last run has failed: the cause may have been mended elsewhere.
     ///
     /// @return whether a run was started
-    public static boolean retry(ApiChanges manager, String name) {
-        ServiceSummary service = manager.client().requireService(name);
-        if (!service.isJob()
-                || !JobRun.of(service, Convergence.tasks(manager.client(), service)).failed()) {
+    public static boolean retry(ClusterClient manager, String name) {
+        ServiceSummary service = manager.services().require(name);
+        if (!service.isJob() || !JobRun.of(service, Convergence.tasks(manager, service)).failed()) {
             return false;
         }
         start(manager, service);
@@ -22,8 +21,8 @@ public final class JobStart {
     }
 
     /// Starts a run now, also if it has a schedule.
-    public static void start(ApiChanges manager, ServiceSummary job) {
+    public static void start(ClusterClient manager, ServiceSummary job) {
         String[] counter = ServiceField.FORCE_UPDATE.path();
-        manager.changeService(job.id(), spec -> spec.put(spec.number(counter) + 1, counter));
+        manager.services().change(job.id(), spec -> spec.put(spec.number(counter) + 1, counter));
     }
 }

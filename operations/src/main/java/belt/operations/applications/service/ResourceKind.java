@@ -9,7 +9,6 @@ import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
 import belt.core.Nearest;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.workspace.state.StateProblem;
 import java.util.List;
 import java.util.Locale;
@@ -49,7 +48,7 @@ public enum ResourceKind {
     /// All that the cluster has; networks of single nodes are left out.
     public List<Resource> list(ClusterClient client) {
         return file().map(kind ->
-                        client.files(kind).stream()
+                        client.files().list(kind).stream()
                                 .map(each ->
                                         new Resource(
                                                 each.id(),
@@ -57,7 +56,7 @@ public enum ResourceKind {
                                                 each.labels(),
                                                 each.document())))
                 .orElseGet(() ->
-                        client.networks().stream()
+                        client.networks().list().stream()
                                 .filter(NetworkSummary::swarm)
                                 .map(each ->
                                         new Resource(
@@ -91,10 +90,10 @@ public enum ResourceKind {
                 .withRemedy("belt " + word() + " ls");
     }
 
-    public void remove(ApiChanges changes, Resource resource) {
+    public void remove(ClusterClient changes, Resource resource) {
         file().ifPresentOrElse(
-                        kind -> changes.removeFile(kind, resource.id()),
-                        () -> changes.removeNetwork(resource.id()));
+                        kind -> changes.files().remove(kind, resource.id()),
+                        () -> changes.networks().remove(resource.id()));
     }
 
     /// Where a service's spec lists those that it uses.

@@ -38,7 +38,7 @@ public final class Stalled {
 
     /// The error of its latest failed task, and its node: `No such image: web:2 (1 attempt on node3)`.
     public static Optional<String> lastFailure(ClusterClient client, ServiceSummary service) {
-        return client.tasks(service, Map.of()).tasks().stream()
+        return client.tasks().sample(service, Map.of()).tasks().stream()
                 .filter(task -> !task.running() && !task.state().error().isEmpty())
                 .max(Comparator.comparing(TaskSummary::createdAt))
                 .map(task -> task.state().error() + " (" + attempts(client, List.of(task)) + ")");
@@ -46,7 +46,7 @@ public final class Stalled {
 
     private static String attempts(ClusterClient client, List<TaskSummary> attempts) {
         Map<String, String> names =
-                client.nodes().stream()
+                client.nodes().list().stream()
                         .collect(Collectors.toMap(NodeSummary::id, NodeSummary::hostname));
         List<String> nodes =
                 attempts.stream()
@@ -66,7 +66,7 @@ public final class Stalled {
     /// The last log lines of a task; none if it never started.
     private static List<String> lastWords(ClusterClient client, TaskSummary task) {
         var lines = new ArrayList<String>();
-        try (LogStream log = client.taskLogs(task.id(), LOG_LINES, false)) {
+        try (LogStream log = client.logs().task(task.id(), LOG_LINES, false)) {
             for (var line = log.next(); line.isPresent(); line = log.next()) {
                 lines.add("log: " + line.get().text());
             }

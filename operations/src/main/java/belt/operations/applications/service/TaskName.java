@@ -41,7 +41,7 @@ public record TaskName(String service, String slot, String id) {
     public List<TaskSummary> tasks(ClusterClient client, ServiceSummary found) {
         boolean numbered = slot.matches("\\d{1,18}");
         long number = numbered ? Long.parseLong(slot) : 0;
-        return client.tasks(Map.of("service", List.of(found.id())), number, number).stream()
+        return client.tasks().list(Map.of("service", List.of(found.id())), number, number).stream()
                 .filter(task -> numbered ? task.slot() == number : slotOf(task).equals(slot))
                 .filter(task -> task.id().startsWith(id))
                 .toList();

@@ -4,7 +4,6 @@ import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.applications.relocation.ServiceVolumes;
 import belt.operations.applications.relocation.VolumeGroup;
@@ -12,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Carries out the steps of a {@link ClaimPlan}. Each may be repeated.
-record ClaimChanges(ApiChanges manager) {
+record ClaimChanges(ClusterClient manager) {
     /// Stores a claim before the services exist, if the scheduler could pick a node that suits only the first of them.
     ///
     /// @return whether a claim was stored
@@ -21,11 +20,10 @@ record ClaimChanges(ApiChanges manager) {
         if (ServiceVolumes.isPerSlot(step.volume()) || !group.dependsOnOrder()) {
             return false;
         }
-        ClusterClient client = manager.client();
         VolumeState state =
                 VolumeState.read(
-                        client,
-                        client.services(),
+                        manager,
+                        manager.services().list(),
                         group.services().stream().map(ServiceVolumes::spec).toList());
         // the leader finds existing data, also by tasks that have ended
         if (state.isClaimed(step.volume())
@@ -43,15 +41,16 @@ record ClaimChanges(ApiChanges manager) {
                         .flatMap(volume -> state.holders(volume).stream())
                         .findFirst()
                         .map(PlannedNode::present)
-                        .or(() -> group.findNode(client));
+                        .or(() -> group.findNode(manager));
         if (node.isEmpty()) {
             return false;
         }
         try {
-            manager.putClaim(
-                    new ClaimSummary(step.volume(), 0, "", "", false, null, false),
-                    node.get(),
-                    false);
+            manager.volumes()
+                    .putClaim(
+                            new ClaimSummary(step.volume(), 0, "", "", false, null, false),
+                            node.get(),
+                            false);
             return true;
         } catch (BeltException.Conflict _) {
             return false; // a concurrent deployment has claimed it
@@ -60,12 +59,11 @@ record ClaimChanges(ApiChanges manager) {
 
     /// Removes a claim that no service lists. The leader releases the others when their services are updated.
     void release(String volume) {
-        ClusterClient client = manager.client();
-        if (client.services().stream()
+        if (manager.services().list().stream()
                 .noneMatch(each -> new ServiceVolumes(each.spec()).lists(volume))) {
-            client.claims().stream()
+            manager.volumes().claims().stream()
                     .filter(claim -> claim.volume().equals(volume))
-                    .forEach(manager::removeClaim);
+                    .forEach(manager.volumes()::removeClaim);
         }
     }
 }

@@ -46,7 +46,7 @@ public record ClaimPlan(
                 List.of(),
                 services.getFirst().used().isEmpty()
                         ? VolumeState.EMPTY
-                        : VolumeState.read(manager, manager.services(), List.of(spec)));
+                        : VolumeState.read(manager, manager.services().list(), List.of(spec)));
     }
 
     private static ClaimPlan plan(

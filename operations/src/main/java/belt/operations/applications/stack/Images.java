@@ -138,9 +138,11 @@ public final class Images {
                                 new Fanout.Job<>(
                                         image,
                                         () ->
-                                                manager.distribution(
-                                                        image,
-                                                        logins.getOrDefault(image, Secret.of("")))))
+                                                manager.images()
+                                                        .distribution(
+                                                                image,
+                                                                logins.getOrDefault(
+                                                                        image, Secret.of("")))))
                         .collect(Collectors.toList());
         var answers = new HashMap<String, JsonObject>();
         for (Outcome<JsonObject> outcome : new Fanout(MAX_PARALLEL).run(jobs)) {

@@ -33,13 +33,13 @@ public record LiveStack(
 
     public static LiveStack of(ClusterClient manager) {
         return new LiveStack(
-                manager.networks(),
+                manager.networks().list(),
                 Map.of(
                         Kind.SECRET,
-                        manager.files(Kind.SECRET),
+                        manager.files().list(Kind.SECRET),
                         Kind.CONFIG,
-                        manager.files(Kind.CONFIG)),
-                manager.services());
+                        manager.files().list(Kind.CONFIG)),
+                manager.services().list());
     }
 
     Optional<NetworkSummary> network(String name) {

@@ -76,7 +76,8 @@ public final class StackBuilds {
         if (builds.isEmpty()) {
             return stack;
         }
-        Map<String, ClusterImageSummary> built = built(new Builders(manager.nodes()), manager);
+        Map<String, ClusterImageSummary> built =
+                built(new Builders(manager.nodes().list()), manager);
         var services = new LinkedHashMap<>(stack.services());
         services.replaceAll((service, spec) -> {
             String name = spec.text("Labels", StackSpec.IMAGE_LABEL);
@@ -112,7 +113,7 @@ public final class StackBuilds {
                         node.leader() && !node.keepsImages() && !node.engineVersion().isEmpty())) {
             return built; // too old to know any
         }
-        for (ClusterImageSummary image : manager.images()) {
+        for (ClusterImageSummary image : manager.images().list()) {
             for (String name : image.names()) {
                 Build build = builds.get(name);
                 if (build != null
@@ -144,7 +145,7 @@ public final class StackBuilds {
             return;
         }
         ClusterClient manager = apis.manager().client();
-        var builders = new Builders(manager.nodes());
+        var builders = new Builders(manager.nodes().list());
         var missing = new LinkedHashMap<>(builds);
         missing.keySet().removeAll(built(builders, manager).keySet());
         for (Build build : missing.values()) {

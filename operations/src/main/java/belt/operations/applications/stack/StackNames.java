@@ -16,7 +16,7 @@ public final class StackNames {
 
     /// Each stack with the number of its services.
     public static Map<String, Long> all(ClusterClient client) {
-        return client.services().stream()
+        return client.services().list().stream()
                 .map(service -> Optional.ofNullable(service.labels().get(StackSpec.LABEL)))
                 .flatMap(Optional::stream)
                 .collect(Collectors.groupingBy(name -> name, TreeMap::new, Collectors.counting()));
@@ -27,7 +27,7 @@ public final class StackNames {
     /// @throws BeltException.NotFound naming the nearest stacks
     public static List<ServiceSummary> services(ClusterClient client, String stack) {
         List<ServiceSummary> services =
-                client.services().stream()
+                client.services().list().stream()
                         .filter(service -> LiveStack.belongs(service.labels(), stack))
                         .toList();
         if (services.isEmpty()) {

@@ -1,5 +1,6 @@
 package belt.operations.applications.stack;
 
+import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.ServiceDocument;
 import belt.client.ServiceSummary;
@@ -8,7 +9,6 @@ import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Secret;
 import belt.model.route.Route;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.image.ImageProblem;
 import belt.operations.applications.relocation.Relocation;
@@ -58,7 +58,7 @@ public final class StackRun {
     public void run(StackPlan plan, List<Relocation.Reassignment> reassignments)
             throws InterruptedException {
         if (plan.specs().stream().anyMatch(spec -> Route.anyIn(spec.textMap("Labels")))) {
-            StackRoutes.requireManagers(manager().client().nodes());
+            StackRoutes.requireManagers(manager().nodes().list());
         }
         var made = new ArrayDeque<Runnable>();
         try {
@@ -138,28 +138,28 @@ public final class StackRun {
         }
     }
 
-    private ApiChanges manager() throws InterruptedException {
-        return apis.changes(apis.manager().client());
+    private ClusterClient manager() throws InterruptedException {
+        return apis.manager().client();
     }
 
     private void repeat(SharedFile live, JsonObject spec) throws InterruptedException {
         try {
-            manager().updateFile(live, spec);
+            manager().files().update(live, spec);
         } catch (BeltException.InvalidInput _) {
             throw StackChecks.changed(live); // labels alone are never refused
         }
     }
 
     private void run(StackStep step, Deque<Runnable> made) throws InterruptedException {
-        ApiChanges manager = manager();
+        ClusterClient manager = manager();
         switch (step) {
             case StackStep.CreateNetwork(_, var body) -> {
-                String id = manager.createNetwork(body);
-                made.push(() -> manager.removeNetwork(id));
+                String id = manager.networks().create(body);
+                made.push(() -> manager.networks().remove(id));
             }
             case StackStep.CreateFile(var kind, _, var spec) -> {
-                String id = manager.createFile(kind, spec);
-                made.push(() -> manager.removeFile(kind, id));
+                String id = manager.files().create(kind, spec);
+                made.push(() -> manager.files().remove(kind, id));
             }
             case StackStep.UnlikeNetwork each ->
                     invocation
@@ -187,30 +187,31 @@ public final class StackRun {
                             "image " + image + " was built, and no connected node has it now");
             case StackStep.CreateService(_, var spec) -> {
                 String id =
-                        manager.createService(
-                                ResourceKind.withFileIds(manager.client(), spec), login(spec));
-                made.push(() -> manager.removeService(id));
+                        manager.services()
+                                .create(ResourceKind.withFileIds(manager, spec), login(spec));
+                made.push(() -> manager.services().remove(id));
             }
             case StackStep.UpdateService(var id, _, var spec, _) -> {
                 BackupJob.findPassword(spec)
                         .ifPresent(password ->
-                                warnOfNewPassword(manager.client().requireService(id), password));
-                JsonObject whole = ResourceKind.withFileIds(manager.client(), spec);
-                manager.changeService(
-                        id,
-                        live ->
-                                Reconciler.owned(
-                                                new ServiceDocument(live),
-                                                new ServiceDocument(whole),
-                                                Map.of())
-                                        .spec()
-                                        .json(),
-                        login(spec));
+                                warnOfNewPassword(manager.services().require(id), password));
+                JsonObject whole = ResourceKind.withFileIds(manager, spec);
+                manager.services()
+                        .change(
+                                id,
+                                live ->
+                                        Reconciler.owned(
+                                                        new ServiceDocument(live),
+                                                        new ServiceDocument(whole),
+                                                        Map.of())
+                                                .spec()
+                                                .json(),
+                                login(spec));
             }
-            case StackStep.RemoveService(var id, _) -> manager.removeService(id);
+            case StackStep.RemoveService(var id, _) -> manager.services().remove(id);
             case StackStep.RemoveFile(var kind, var id, _) -> {
                 made.clear(); // everything new runs by now
-                manager.removeFile(kind, id);
+                manager.files().remove(kind, id);
             }
             case StackStep.RemoveNetwork(var id, var name) -> {
                 made.clear();
@@ -244,7 +245,7 @@ public final class StackRun {
         Deadline silence = Deadline.in(SILENCE);
         while (true) {
             try {
-                manager().removeNetwork(id);
+                manager().networks().remove(id);
                 return;
             } catch (BeltException.NotFound _) {
                 return; // already removed

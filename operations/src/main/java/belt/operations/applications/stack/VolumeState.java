@@ -50,14 +50,14 @@ public record VolumeState(
         if (names.isEmpty()) {
             return new VolumeState(List.of(), live, Map.of(), Map.of(), Set.of());
         }
-        List<NodeSummary> nodes = manager.nodes();
+        List<NodeSummary> nodes = manager.nodes().list();
         var claims = new TreeMap<String, ClaimSummary>();
-        manager.claims().forEach(claim -> claims.put(claim.volume(), claim));
+        manager.volumes().claims().forEach(claim -> claims.put(claim.volume(), claim));
         var reported = new HashSet<String>();
         var copies = new TreeMap<String, Set<String>>();
         List<String> unclaimed = names.stream().filter(name -> !claims.containsKey(name)).toList();
         if (!unclaimed.isEmpty()) {
-            Map<String, NodeVolumes> reports = manager.reportedVolumes();
+            Map<String, NodeVolumes> reports = manager.volumes().reported();
             reports.forEach((node, report) -> {
                 for (LocalVolume volume : report.volumes()) {
                     reported.add(volume.name());
@@ -81,7 +81,7 @@ public record VolumeState(
     /// Reports lag behind tasks, and older nodes send none.
     private static void addRunning(
             ClusterClient manager, ServiceSummary service, Map<String, Set<String>> copies) {
-        for (TaskSummary task : manager.tasks(Map.of("service", List.of(service.id())))) {
+        for (TaskSummary task : manager.tasks().list(Map.of("service", List.of(service.id())))) {
             var volumes =
                     new ServiceVolumes(
                             service.spec()

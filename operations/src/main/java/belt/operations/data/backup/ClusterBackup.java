@@ -6,7 +6,6 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.model.group.GroupLabels;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Managers;
 import belt.operations.access.mirror.MirroredFolder;
@@ -60,10 +59,14 @@ public final class ClusterBackup {
                 new BackupFile.Summary(
                         context.cluster().name(),
                         now.truncatedTo(ChronoUnit.SECONDS),
-                        client.nodes().size(),
-                        client.services().size());
+                        client.nodes().list().size(),
+                        client.services().list().size());
         BackupFile.write(
-                file, summary, client.backup(), MirroredFolder.of(context).pack(), passphrase);
+                file,
+                summary,
+                client.cluster().backup(),
+                MirroredFolder.of(context).pack(),
+                passphrase);
         return summary;
     }
 
@@ -89,7 +92,7 @@ public final class ClusterBackup {
     /// @throws BeltException.Conflict if the machine is in a cluster
     public boolean checkRestore(Machine machine) throws InterruptedException {
         Apis apis = Apis.of(context);
-        NodeInfo node = apis.of(machine).node();
+        NodeInfo node = apis.of(machine).system().node();
         if (node.member()) {
             throw new BeltException.Conflict(
                     BackupProblem.MEMBER,
@@ -159,22 +162,23 @@ public final class ClusterBackup {
                         .map(packed -> MirroredFolder.unpack(packed).hasCaOf(context.cluster()))
                         .orElse(true);
         new ManagerRules(context).addFirst(machine);
-        String id = apis.changes(client).restore(state, trial || !ownFolder);
-        takeOverRecords(apis.changes(client), id);
-        client.findTrial()
+        String id = client.cluster().restore(state, trial || !ownFolder);
+        takeOverRecords(client, id);
+        client.cluster()
+                .findTrial()
                 .ifPresentOrElse(
                         found -> context.out().warn(found.warning()),
                         () ->
                                 context.out()
                                         .say(
                                                 "jobs and volume backups continue on their schedules"));
-        if (client.findService(GroupLabels.SERVICE).isPresent()) {
+        if (client.services().find(GroupLabels.SERVICE).isPresent()) {
             context.out()
                     .warn(
                             "the autoscaler cannot run until belt up installs it on "
                                     + machine.name());
         }
-        if (client.cluster().flag("Spec", "EncryptionConfig", "AutoLockManagers")) {
+        if (client.cluster().inspect().flag("Spec", "EncryptionConfig", "AutoLockManagers")) {
             context.out()
                     .warn(
                             "this cluster locks its managers: note the key before "
@@ -185,8 +189,9 @@ public final class ClusterBackup {
     }
 
     /// A backup may have a node of the same name as the one that continues it, which gets that one's labels.
-    private static void takeOverRecords(ApiChanges changes, String id) throws InterruptedException {
-        List<NodeSummary> nodes = changes.client().nodes();
+    private static void takeOverRecords(ClusterClient changes, String id)
+            throws InterruptedException {
+        List<NodeSummary> nodes = changes.nodes().list();
         Set<String> own =
                 nodes.stream()
                         .filter(node -> node.id().equals(id))
@@ -199,8 +204,8 @@ public final class ClusterBackup {
                 stale.addAll(List.of(GroupLabels.PROGRAM, NodeLabels.RETIRING));
                 Map<String, String> labels =
                         NodeLabels.without(former.spec().textMap("Labels"), stale);
-                changes.changeNode(id, spec -> spec.put(labels, "Labels"));
-                changes.removeNode(former.id(), true);
+                changes.nodes().change(id, spec -> spec.put(labels, "Labels"));
+                changes.nodes().remove(former.id(), true);
             }
         }
     }

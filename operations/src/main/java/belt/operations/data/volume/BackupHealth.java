@@ -57,7 +57,7 @@ public record BackupHealth(
                 volumes.stream()
                         .filter(each -> BackupJob.find(each.services(), each.name()).isPresent())
                         .toList();
-        List<BackupSummary> stored = backedUp.isEmpty() ? List.of() : manager.volumeBackups();
+        List<BackupSummary> stored = backedUp.isEmpty() ? List.of() : manager.volumes().backups();
         for (ClaimedVolume volume : backedUp) {
             BackupJob job = BackupJob.find(volume.services(), volume.name()).orElseThrow();
             all.put(
@@ -72,7 +72,7 @@ public record BackupHealth(
                                                     .map(NodeSummary::knowsVolumes)
                                                     .orElse(true))
                                     .findFirst(),
-                            manager.tasks(Map.of("service", List.of(job.service().id()))),
+                            manager.tasks().list(Map.of("service", List.of(job.service().id()))),
                             now));
         }
         return all;

@@ -41,7 +41,7 @@ public record BackupJob(ServiceSummary service, BackupSettings settings) {
 
     /// @throws BeltException.NotFound if the volume has no backup job
     public static BackupJob require(ClusterClient manager, String volume) {
-        Optional<BackupJob> job = find(manager.services(), volume);
+        Optional<BackupJob> job = find(manager.services().list(), volume);
         if (job.isPresent()) {
             return job.get();
         }

@@ -13,7 +13,6 @@ import belt.core.CoreProblem;
 import belt.core.RandomId;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotListing;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
 import belt.operations.workspace.invocation.Invocation;
@@ -78,7 +77,7 @@ public final class BackupRepository {
     /// The volume's node if it can run a job, or else another one.
     public static NodeSummary defaultNode(ClusterClient manager, Optional<ClaimSummary> claim) {
         return Collections.max(
-                manager.nodes(),
+                manager.nodes().list(),
                 Comparator.comparing(BackupRepository::isUsable)
                         .thenComparing(NodeSummary::knowsVolumes)
                         .thenComparing(node ->
@@ -116,7 +115,8 @@ public final class BackupRepository {
         String name = "belt-restic-" + RandomId.next().substring(0, 8);
         String id =
                 manager()
-                        .createService(
+                        .services()
+                        .create(
                                 new ServiceDocument(job.service().spec())
                                         .with(ServiceField.NAME, name)
                                         .with(ServiceField.LABELS, labels)
@@ -131,11 +131,7 @@ public final class BackupRepository {
                             "job " + name + " has ended",
                             CoreProblem.DEADLINE,
                             () -> {
-                                if (manager()
-                                        .client()
-                                        .requireNode(node.id())
-                                        .state()
-                                        .equals("down")) {
+                                if (manager().nodes().require(node.id()).state().equals("down")) {
                                     throw failure("the node is down");
                                 }
                                 return findEnded(id).isPresent();
@@ -148,7 +144,7 @@ public final class BackupRepository {
                                 ? "job " + name + " was stopped"
                                 : task.state().error());
             }
-            return log(manager().client(), task);
+            return log(manager(), task);
         } catch (BeltException.StillRunning e) {
             throw failure(e.getMessage() + ", and cancelled it; allow more time with --timeout");
         } finally {
@@ -156,19 +152,19 @@ public final class BackupRepository {
         }
     }
 
-    private ApiChanges manager() throws InterruptedException {
-        return apis.changes(apis.manager().client());
+    private ClusterClient manager() throws InterruptedException {
+        return apis.manager().client();
     }
 
     private Optional<TaskSummary> findEnded(String service) throws InterruptedException {
-        return manager().client().tasks(Map.of("service", List.of(service))).stream()
+        return manager().tasks().list(Map.of("service", List.of(service))).stream()
                 .filter(task -> ENDED.matcher(task.state().word()).matches())
                 .findFirst();
     }
 
     static List<String> log(ClusterClient manager, TaskSummary task) {
         var lines = new ArrayList<String>();
-        try (LogStream log = manager.taskLogs(task.id(), -1, false)) {
+        try (LogStream log = manager.logs().task(task.id(), -1, false)) {
             for (var line = log.next(); line.isPresent(); line = log.next()) {
                 lines.add(line.get().text());
             }
@@ -179,7 +175,7 @@ public final class BackupRepository {
     /// Removes the jobs of commands that were killed.
     private void removeLeftovers() throws InterruptedException {
         Instant limit = invocation.environment().clock().instant().minus(LEFTOVER_AGE);
-        for (ServiceSummary service : manager().client().services()) {
+        for (ServiceSummary service : manager().services().list()) {
             if (service.labels().containsKey(RepositoryRequest.LABEL)
                     && Instant.parse(service.document().text("CreatedAt")).isBefore(limit)
                     && findEnded(service.id())
@@ -192,7 +188,7 @@ public final class BackupRepository {
 
     private void remove(String service) throws InterruptedException {
         try {
-            manager().removeService(service);
+            manager().services().remove(service);
         } catch (BeltException e) {
             invocation.out().warn("job " + service + " was not removed: " + e.getMessage());
         }

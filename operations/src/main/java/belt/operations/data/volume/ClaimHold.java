@@ -1,13 +1,13 @@
 package belt.operations.data.volume;
 
 import belt.client.ClaimSummary;
+import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.model.ClaimChange;
 import belt.model.NodeId;
 import belt.model.VolumeIdentity;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
 import belt.operations.workspace.invocation.Invocation;
@@ -118,7 +118,7 @@ final class ClaimHold implements AutoCloseable {
                         "the new claims are stored",
                         CoreProblem.DEADLINE,
                         () -> {
-                            ApiChanges manager = apis.changes(apis.manager().client());
+                            ClusterClient manager = apis.manager().client();
                             boolean repeated = sent.getAndSet(true);
                             try {
                                 write(manager, changes);
@@ -126,7 +126,7 @@ final class ClaimHold implements AutoCloseable {
                                 if (!repeated) {
                                     throw e;
                                 }
-                                List<ClaimSummary> stored = manager.client().claims();
+                                List<ClaimSummary> stored = manager.volumes().claims();
                                 List<ClaimChange> rest =
                                         changes.stream()
                                                 .filter(change ->
@@ -157,17 +157,17 @@ final class ClaimHold implements AutoCloseable {
                         || !Objects.equals(claim.identity(), before.identity());
     }
 
-    private void write(ApiChanges manager, List<ClaimChange> changes) {
+    private void write(ClusterClient manager, List<ClaimChange> changes) {
         try {
             try {
-                long version = manager.putClaims(changes);
+                long version = manager.volumes().putClaims(changes);
                 changes.forEach(change -> written(change, version));
             } catch (BeltException.NotFound e) {
                 if (changes.stream().anyMatch(change -> change.identity() != null)) {
                     throw e;
                 }
                 for (ClaimChange change : changes) { // an older leader changes one claim at a time
-                    NodeSummary node = manager.client().requireNode(change.node().value());
+                    NodeSummary node = manager.nodes().require(change.node().value());
                     var seen =
                             new ClaimSummary(
                                     change.volume(),
@@ -177,7 +177,9 @@ final class ClaimHold implements AutoCloseable {
                                     false,
                                     null,
                                     false);
-                    written(change, manager.putClaim(seen, node, change.moving()).version());
+                    written(
+                            change,
+                            manager.volumes().putClaim(seen, node, change.moving()).version());
                 }
             }
         } catch (BeltException.Conflict e) {

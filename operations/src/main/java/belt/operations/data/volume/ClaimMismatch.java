@@ -69,7 +69,7 @@ public enum ClaimMismatch {
     /// The same with what the claim's node has now, instead of its last report.
     public static Optional<ClaimMismatch> findNow(
             ClaimSummary claim, ClusterClient manager, ClusterClient node) {
-        var reports = new HashMap<>(manager.reportedVolumes());
+        var reports = new HashMap<>(manager.volumes().reported());
         reports.remove(claim.nodeId());
         node.disk().volumes().ifPresent(live -> reports.put(claim.nodeId(), live));
         return find(claim, reports);

@@ -7,7 +7,6 @@ import belt.core.BeltException;
 import belt.model.ClaimChange;
 import belt.model.NodeId;
 import belt.operations.Progress;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.relocation.Relocation;
@@ -24,7 +23,7 @@ public record ClaimReassigner(Invocation invocation, Apis apis) {
             try {
                 apis.changeThroughElections(
                         "volume " + volumes + " is claimed on " + each.to(),
-                        changes -> reassign(changes, each));
+                        manager -> reassign(manager, each));
             } catch (BeltException e) {
                 throw e.withRemedy(
                         "belt volume move --no-copy "
@@ -49,11 +48,10 @@ public record ClaimReassigner(Invocation invocation, Apis apis) {
         }
     }
 
-    private void reassign(ApiChanges changes, Relocation.Reassignment reassignment) {
-        ClusterClient manager = changes.client();
+    private void reassign(ClusterClient manager, Relocation.Reassignment reassignment) {
         // a volume that has moved since the plan keeps its data
         List<ClaimSummary> claims =
-                manager.claims().stream()
+                manager.volumes().claims().stream()
                         .filter(claim -> reassignment.volumes().contains(claim.volume()))
                         .filter(claim -> claim.nodeId().equals(reassignment.from().id()))
                         .toList();
@@ -65,24 +63,25 @@ public record ClaimReassigner(Invocation invocation, Apis apis) {
                     VolumeProblem.IN_USE,
                     "volume " + claims.getFirst().volume() + " is being moved by another command");
         }
-        List<NodeSummary> nodes = manager.nodes();
+        List<NodeSummary> nodes = manager.nodes().list();
         NodeSummary target =
                 MachineNodes.find(nodes, reassignment.to())
-                        .orElseGet(() -> manager.requireNode(reassignment.to()));
+                        .orElseGet(() -> manager.nodes().require(reassignment.to()));
         if (nodes.stream().filter(NodeSummary::manager).allMatch(NodeSummary::knowsVolumes)) {
-            changes.putClaims(
-                    claims.stream()
-                            .map(claim ->
-                                    new ClaimChange(
-                                            claim.volume(),
-                                            claim.version(),
-                                            new NodeId(target.id()),
-                                            false,
-                                            null,
-                                            true))
-                            .toList());
+            manager.volumes()
+                    .putClaims(
+                            claims.stream()
+                                    .map(claim ->
+                                            new ClaimChange(
+                                                    claim.volume(),
+                                                    claim.version(),
+                                                    new NodeId(target.id()),
+                                                    false,
+                                                    null,
+                                                    true))
+                                    .toList());
         } else {
-            claims.forEach(claim -> changes.putClaim(claim, target, false));
+            claims.forEach(claim -> manager.volumes().putClaim(claim, target, false));
         }
         claims.forEach(claim ->
                 invocation

@@ -24,13 +24,14 @@ import java.util.stream.Stream;
 public record ClaimedVolume(
         ClaimSummary claim, Optional<NodeSummary> node, List<ServiceSummary> services) {
     public static List<ClaimedVolume> list(ClusterClient manager) {
-        List<ClaimSummary> claims = manager.claims();
+        List<ClaimSummary> claims = manager.volumes().claims();
         if (claims.isEmpty()) {
             return List.of();
         }
         Map<String, NodeSummary> nodes =
-                manager.nodes().stream().collect(Collectors.toMap(NodeSummary::id, node -> node));
-        List<ServiceSummary> claiming = manager.services();
+                manager.nodes().list().stream()
+                        .collect(Collectors.toMap(NodeSummary::id, node -> node));
+        List<ServiceSummary> claiming = manager.services().list();
         return claims.stream()
                 .map(claim ->
                         new ClaimedVolume(
@@ -46,7 +47,7 @@ public record ClaimedVolume(
         return new ClaimedVolume(
                 claim,
                 Optional.of(node),
-                manager.services().stream().filter(claim::holds).toList());
+                manager.services().list().stream().filter(claim::holds).toList());
     }
 
     /// The volumes that a service's task in a slot mounts or claims.

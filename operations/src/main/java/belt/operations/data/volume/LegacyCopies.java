@@ -1,11 +1,11 @@
 package belt.operations.data.volume;
 
+import belt.client.ClusterClient;
 import belt.core.RandomId;
 import belt.core.codec.RecordCodec;
 import belt.model.CopyMetadata;
 import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.workspace.invocation.Invocation;
 import belt.provision.ssh.SshSession;
 import java.io.ByteArrayInputStream;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record LegacyCopies(
         Invocation invocation,
         SshSession session,
-        ApiChanges engine,
+        ClusterClient engine,
         String volume,
         Map<String, String> labels)
         implements NodeCopies {
@@ -45,7 +45,7 @@ record LegacyCopies(
     @Override
     public void retire(@Nullable VolumeIdentity identity) throws InterruptedException {
         run("retire", CopyMetadata.State.RETAINED, newId()).forEach(this::sayRetained);
-        engine.removeVolume(volume);
+        engine.volumes().remove(volume);
     }
 
     private void sayRetained(String directory) {
@@ -60,7 +60,7 @@ record LegacyCopies(
 
     private List<String> run(String action, CopyMetadata.State state, String id)
             throws InterruptedException {
-        String data = engine.createVolume(volume, labels).text("Mountpoint");
+        String data = engine.volumes().create(volume, labels).text("Mountpoint");
         byte[] metadata =
                 RecordCodec.of(CopyMetadata.class)
                         .encode(

@@ -1,5 +1,6 @@
 package belt.operations.data.volume;
 
+import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceDocument;
 import belt.client.ServiceField;
@@ -7,7 +8,6 @@ import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.RandomId;
 import belt.model.VolumeIdentity;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.NodeSelection;
 import belt.operations.access.ssh.ClusterSsh;
@@ -64,20 +64,25 @@ record LegacyRestore(
                                 + " to "
                                 + target.hostname());
         Apis apis = Apis.of(context);
-        ApiChanges manager = apis.changes(apis.manager().client());
+        ClusterClient manager = apis.manager().client();
         String name = "belt-restic-" + RandomId.next().substring(0, 8);
         String id =
-                manager.createService(
-                        new ServiceDocument(job.service().spec())
-                                .with(ServiceField.NAME, name)
-                                .with(ServiceField.LABELS, job.stackLabels())
-                                .with(ServiceField.CONSTRAINTS, List.of("node.id==" + target.id()))
-                                .withCommand(job.restoreCommandForOlderNodes(snapshot, directory))
-                                .json());
+                manager.services()
+                        .create(
+                                new ServiceDocument(job.service().spec())
+                                        .with(ServiceField.NAME, name)
+                                        .with(ServiceField.LABELS, job.stackLabels())
+                                        .with(
+                                                ServiceField.CONSTRAINTS,
+                                                List.of("node.id==" + target.id()))
+                                        .withCommand(
+                                                job.restoreCommandForOlderNodes(
+                                                        snapshot, directory))
+                                        .json());
         try {
             new Convergence(context, apis).awaitRun(name);
-            for (TaskSummary task : manager.client().tasks(Map.of("service", List.of(id)))) {
-                BackupRepository.log(manager.client(), task).forEach(context.out()::say);
+            for (TaskSummary task : manager.tasks().list(Map.of("service", List.of(id)))) {
+                BackupRepository.log(manager, task).forEach(context.out()::say);
             }
         } catch (BeltException.OperationFailed e) {
             throw new BeltException.OperationFailed(
@@ -87,7 +92,7 @@ record LegacyRestore(
                     .withDetail(e.detail().orElse(String.valueOf(e.getMessage())))
                     .withRemedy("belt logs " + job.service().name());
         } finally {
-            manager.removeService(id);
+            manager.services().remove(id);
         }
     }
 }

@@ -6,7 +6,6 @@ import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.ClusterPorts;
 import belt.model.LocalVolume;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.provider.Machine;
@@ -33,7 +32,7 @@ record MoveNode(ClusterContext context, NodeSummary node, Machine machine, SshSe
     ///
     /// @throws BeltException.Refused if its data is not in the engine's directory
     Optional<JsonObject> findVolume(String volume) {
-        Optional<JsonObject> found = api().findVolume(volume);
+        Optional<JsonObject> found = api().volumes().find(volume);
         if (found.isPresent()
                 && (!found.get().text("Driver").equals("local")
                         || !found.get().object("Options").members().isEmpty())) {
@@ -84,9 +83,9 @@ record MoveNode(ClusterContext context, NodeSummary node, Machine machine, SshSe
     }
 
     NodeCopies copies(String volume, Map<String, String> labels) {
-        ApiChanges changes = Apis.of(context).changes(api());
+        ClusterClient changes = api();
         return api().disk().volumes().isPresent()
-                ? new NodeCopies.Managed(changes.disk(volume), volume, labels)
+                ? new NodeCopies.Managed(changes.disk(), volume, labels)
                 : new LegacyCopies(context, session, changes, volume, labels);
     }
 

@@ -30,10 +30,10 @@ public record RetainedCopy(NodeSummary node, InactiveCopy copy, boolean claimed)
     public static List<RetainedCopy> list(ClusterContext context) throws InterruptedException {
         Apis apis = Apis.of(context);
         ClusterClient manager = apis.manager().client();
-        List<ClaimSummary> claims = manager.claims();
-        Map<String, NodeVolumes> reports = manager.reportedVolumes();
+        List<ClaimSummary> claims = manager.volumes().claims();
+        Map<String, NodeVolumes> reports = manager.volumes().reported();
         var jobs = new ArrayList<Fanout.Job<List<RetainedCopy>>>();
-        for (NodeSummary node : manager.nodes()) {
+        for (NodeSummary node : manager.nodes().list()) {
             List<String> reported = reports.getOrDefault(node.id(), NodeVolumes.NONE).retained();
             if (!node.state().equals("down")) {
                 jobs.add(

@@ -52,7 +52,7 @@ public final class VolumeHandover {
 
     /// Whether a claim for the target can name a staged copy, which depends on its version and that of all managers.
     public boolean supportsIdentities() throws InterruptedException {
-        return apis.manager().client().nodes().stream()
+        return apis.manager().client().nodes().list().stream()
                 .filter(node ->
                         node.id().equals(target.id())
                                 || node.role().equals("manager")
@@ -74,7 +74,7 @@ public final class VolumeHandover {
         return next.after(
                 Stream.concat(
                         Stream.ofNullable(volume.claim().identity()),
-                        apis.manager().client().reportedVolumes().values().stream()
+                        apis.manager().client().volumes().reported().values().stream()
                                 .flatMap(report ->
                                         report
                                                 .find(volume.name())
@@ -184,7 +184,8 @@ public final class VolumeHandover {
         List<TaskSummary> tasks =
                 apis.manager()
                         .client()
-                        .tasks(
+                        .tasks()
+                        .list(
                                 Map.of(
                                         "node",
                                         List.of(target.id()),
@@ -288,8 +289,8 @@ public final class VolumeHandover {
             return;
         }
         try {
-            apis.changes(apis.of(NodeSelection.one(context, before.hostname())))
-                    .disk(volume.name())
+            apis.of(NodeSelection.one(context, before.hostname()))
+                    .disk()
                     .retire(volume.name(), before.identity());
             context.out().say(RetainedCopy.notice(volume.name(), before.hostname()));
         } catch (BeltException e) {

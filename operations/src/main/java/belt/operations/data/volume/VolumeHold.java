@@ -43,7 +43,7 @@ final class VolumeHold implements AutoCloseable {
         }
         apis.changeThroughElections(
                 "the claim on " + claim.volume() + " is written",
-                changes -> claim = changes.putClaim(claim, where, moving));
+                changes -> claim = changes.volumes().putClaim(claim, where, moving));
         if (!moving) {
             over.countDown();
         }

@@ -140,7 +140,7 @@ public record VolumeMove(ClaimedVolume volume, String to) {
             }
             List<ClaimedVolume> group = together(all, volume);
             NodeSummary target =
-                    manager.nodes().stream()
+                    manager.nodes().list().stream()
                             .filter(node -> !ids.contains(node.id()))
                             .sorted(
                                     Comparator.comparing((NodeSummary node) ->
@@ -187,7 +187,7 @@ public record VolumeMove(ClaimedVolume volume, String to) {
                 .flatMap(each -> each.services().stream())
                 .distinct()
                 .flatMap(service ->
-                        manager.placement(service).stream()
+                        manager.services().placement(service).stream()
                                 .filter(verdict -> verdict.hostname().equals(node.hostname()))
                                 .limit(1) // the best of namesakes
                                 .flatMap(verdict -> verdict.obstacles().stream())

@@ -54,7 +54,8 @@ public final class VolumeMover {
 
     private NodeSummary requireNode(String name) throws InterruptedException {
         ClusterClient manager = apis.manager().client();
-        return MachineNodes.find(manager.nodes(), name).orElseGet(() -> manager.requireNode(name));
+        return MachineNodes.find(manager.nodes().list(), name)
+                .orElseGet(() -> manager.nodes().require(name));
     }
 
     private void run(List<ClaimedVolume> group, NodeSummary target) throws InterruptedException {

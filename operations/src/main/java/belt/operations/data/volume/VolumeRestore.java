@@ -7,7 +7,6 @@ import belt.core.BeltException;
 import belt.model.VolumeIdentity;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.VolumeSnapshot;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.NodeSelection;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -200,7 +199,7 @@ public final class VolumeRestore {
                     .warn(
                             "this snapshot is not from a successful backup: files may be missing or inconsistent");
         }
-        List<ServiceSummary> services = apis.manager().client().services();
+        List<ServiceSummary> services = apis.manager().client().services().list();
         var snapshots = new ArrayList<VolumeSnapshot>();
         for (VolumeSnapshot each : choice.listing().capturedWith(snapshot)) {
             String name = each.volume();
@@ -284,8 +283,8 @@ public final class VolumeRestore {
 
     private void discard(Map<String, VolumeIdentity> copies) throws InterruptedException {
         try {
-            ApiChanges node = apis.changes(apis.of(NodeSelection.one(context, target.hostname())));
-            copies.forEach((name, identity) -> node.disk(name).discard(name, identity));
+            ClusterClient node = apis.of(NodeSelection.one(context, target.hostname()));
+            copies.forEach((name, identity) -> node.disk().discard(name, identity));
         } catch (BeltException e) {
             context.out()
                     .warn(

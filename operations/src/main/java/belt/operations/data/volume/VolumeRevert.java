@@ -1,10 +1,10 @@
 package belt.operations.data.volume;
 
+import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.model.CopyMetadata;
 import belt.model.VolumeIdentity;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.NodeSelection;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -69,7 +69,7 @@ public record VolumeRevert(
 
     public void run(ClusterContext context) throws InterruptedException {
         Apis apis = Apis.of(context);
-        ApiChanges target = apis.changes(apis.of(NodeSelection.one(context, node.hostname())));
+        ClusterClient target = apis.of(NodeSelection.one(context, node.hostname()));
         var handover = new VolumeHandover(context, volumes, node);
         if (!handover.supportsIdentities()) {
             throw new BeltException.Refused(
@@ -85,7 +85,7 @@ public record VolumeRevert(
                         handover.nextIdentity(
                                 ClaimedVolume.require(volumes, copy.volume()),
                                 metadata.staged() != null ? metadata.staged() : metadata.former());
-                target.disk(copy.volume()).restage(copy.volume(), copy.id(), identity);
+                target.disk().restage(copy.volume(), copy.id(), identity);
                 staged.put(copy.volume(), identity);
             }
             return staged;

@@ -56,9 +56,9 @@ record VolumeUsers(ClusterContext context, Apis apis) {
 
     private boolean haveStopped(ClaimedVolume volume) throws InterruptedException {
         ClusterClient manager = apis.manager().client();
-        NodeSummary node = manager.requireNode(volume.claim().nodeId());
+        NodeSummary node = manager.nodes().require(volume.claim().nodeId());
         List<TaskSummary> tasks =
-                manager.tasks(Map.of("node", List.of(node.id()))).stream()
+                manager.tasks().list(Map.of("node", List.of(node.id()))).stream()
                         .filter(task -> uses(task, volume))
                         .toList();
         if (node.state().equals("down")) {
@@ -104,7 +104,7 @@ record VolumeUsers(ClusterContext context, Apis apis) {
                 .isPresent()) {
             return List.of(); // it may have no engine to ask
         }
-        return apis.of(machine).containersWith(volume).stream()
+        return apis.of(machine).volumes().containersWith(volume).stream()
                 .filter(each ->
                         Set.of("running", "paused", "restarting").contains(each.text("State")))
                 .toList();

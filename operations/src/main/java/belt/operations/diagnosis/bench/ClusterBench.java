@@ -61,7 +61,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
     ///
     /// @param failOver whether the leader's beltd is killed for it
     public BenchResult run(boolean failOver) throws InterruptedException {
-        List<NodeSummary> nodes = apis.manager().client().nodes();
+        List<NodeSummary> nodes = apis.manager().client().nodes().list();
         List<NodeSummary> managers = nodes.stream().filter(NodeSummary::manager).toList();
         if (failOver) {
             requireMajorityWithoutLeader(nodes);
@@ -100,7 +100,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
     private Measure reads() throws InterruptedException {
         progress.state("read", "the list of nodes, " + READS + " times");
         ClusterClient client = apis.manager().client();
-        return Measure.of("read", "ms", times(READS, client::nodes));
+        return Measure.of("read", "ms", times(READS, client.nodes()::list));
     }
 
     private Measure writes() throws InterruptedException {
@@ -113,12 +113,9 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
                     "ms",
                     times(
                             WRITES,
-                            () ->
-                                    apis.changes(client)
-                                            .setClusterLabel(
-                                                    LABEL, Integer.toString(++number[0]))));
+                            () -> client.cluster().setLabel(LABEL, Integer.toString(++number[0]))));
         } finally {
-            apis.changes(client).setClusterLabel(LABEL, "");
+            client.cluster().setLabel(LABEL, "");
         }
     }
 
@@ -140,7 +137,7 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
         var draft = ServiceDocument.ofProcess(name, List.of("sleep", "3600")).withReplicas(count);
         ClusterClient client = apis.manager().client();
         long begun = System.nanoTime();
-        apis.changes(client).createService(draft.json());
+        client.services().create(draft.json());
         try {
             boolean started =
                     Deadline.in(clusterContext.limits().timeout())
@@ -159,12 +156,12 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
             double seconds = (System.nanoTime() - begun) / 1e9;
             return Measure.of("start", "tasks/s", List.of(count / seconds));
         } finally {
-            apis.changes(client).removeService(name);
+            client.services().remove(name);
         }
     }
 
     private static long running(ClusterClient client, String name) {
-        return client.services().stream()
+        return client.services().list().stream()
                 .filter(service -> service.name().equals(name))
                 .mapToLong(service -> service.running())
                 .sum();
@@ -249,8 +246,8 @@ public record ClusterBench(ClusterContext clusterContext, Apis apis, Progress pr
         clusterContext.interrupts().check();
         try {
             ClusterClient client = apis.manager().client();
-            apis.changes(client).setClusterLabel(LABEL, "fail-over");
-            apis.changes(client).setClusterLabel(LABEL, "");
+            client.cluster().setLabel(LABEL, "fail-over");
+            client.cluster().setLabel(LABEL, "");
             return true;
         } catch (BeltException _) { // no leader yet
             return false;

@@ -83,7 +83,11 @@ public final class BoardFeed implements AutoCloseable {
                 new BoardFeed(
                         context,
                         Apis.watching(silent, context.cluster()),
-                        Apis.of(invocation, context.cluster()).manager().client().overview());
+                        Apis.of(invocation, context.cluster())
+                                .manager()
+                                .client()
+                                .system()
+                                .overview());
         feed.begin("overview", feed::readOverviews);
         feed.begin("events", feed::followEvents);
         feed.begin("paths", feed::examinePaths);
@@ -163,7 +167,7 @@ public final class BoardFeed implements AutoCloseable {
         Duration pause = PERIOD;
         while (Deadline.in(pause).pause(pause)) {
             try {
-                ClusterOverview read = apis.manager().client().overview();
+                ClusterOverview read = apis.manager().client().system().overview();
                 pause = read.nodes().size() > MANY ? PERIOD_OF_MANY : PERIOD;
                 change(() -> {
                     overview = read;

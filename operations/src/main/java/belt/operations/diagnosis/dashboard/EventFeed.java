@@ -40,7 +40,7 @@ public final class EventFeed {
             EventStream.Span span,
             Consumer<Instant> gap,
             Consumer<Event> each) {
-        try (EventStream stream = manager.client().events(filters, span)) {
+        try (EventStream stream = manager.client().system().events(filters, span)) {
             stream.findCompleteSince().ifPresent(gap);
             Thread watchdog = Thread.ofVirtual().name("events watchdog").start(() -> watch(stream));
             try {

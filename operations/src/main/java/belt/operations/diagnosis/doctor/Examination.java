@@ -155,7 +155,8 @@ public final class Examination {
         known.forEach(each -> explained.addAll(each.nodes()));
         managers.forEach(each -> explained.add(each.machine().name()));
         try {
-            return ManagerCauses.gone(apis.of(managers.getFirst().machine()).nodes(), explained);
+            return ManagerCauses.gone(
+                    apis.of(managers.getFirst().machine()).nodes().list(), explained);
         } catch (BeltException _) {
             return List.of(); // the leader was lost just now: the next examination says so
         }
@@ -262,9 +263,9 @@ public final class Examination {
     private Known facts(Machine machine, InstantSource clock) {
         ClusterClient client = apis.of(machine);
         // connects, so that the clocks are compared without the handshake's time
-        NodeInfo info = client.node();
+        NodeInfo info = client.system().node();
         Instant asked = clock.instant();
-        NetworkFacts facts = client.networkFacts();
+        NetworkFacts facts = client.diagnostics().networkFacts();
         Duration half = Duration.between(asked, clock.instant()).dividedBy(2);
         return new Known(
                 0, machine, info, facts, Duration.between(asked.plus(half), facts.time()), half);

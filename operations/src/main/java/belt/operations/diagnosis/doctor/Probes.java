@@ -165,7 +165,8 @@ final class Probes {
                     new Request<>(
                             each,
                             () -> {
-                                PathReport report = apis.of(each.machine()).probePaths(probe);
+                                PathReport report =
+                                        apis.of(each.machine()).diagnostics().probePaths(probe);
                                 lags.put(
                                         each.name(),
                                         Duration.ofNanos(System.nanoTime() - endNanos));
@@ -220,6 +221,7 @@ final class Probes {
                 node,
                 () ->
                         apis.of(node.machine())
+                                .diagnostics()
                                 .probeWays(
                                         window, next.stream().findFirst().orElse(""), neighbours),
                 report ->
@@ -241,7 +243,7 @@ final class Probes {
         int port = node.facts().port();
         return new Request<>(
                 node,
-                () -> apis.of(node.machine()).watchDrops(time, port),
+                () -> apis.of(node.machine()).diagnostics().watchDrops(time, port),
                 output ->
                         ways.computeIfPresent(
                                 node.number(),

@@ -91,6 +91,7 @@ public final class WayFinder {
                         .flatMap(each ->
                                 apis
                                         .of(each)
+                                        .diagnostics()
                                         .serviceForwarding(client.id(), "")
                                         .networks()
                                         .stream())
@@ -109,12 +110,12 @@ public final class WayFinder {
     /// Running tasks by id; of a large service some.
     private Map<String, Place> tasks(ServiceSummary service) {
         var running = Map.of("desired-state", List.of("running"));
-        return places(service, manager.client().tasks(service, running).tasks());
+        return places(service, manager.client().tasks().sample(service, running).tasks());
     }
 
     private Map<String, Place> places(ServiceSummary service, List<TaskSummary> all) {
         var names = new HashMap<String, String>();
-        manager.client().nodes().forEach(each -> names.put(each.id(), each.hostname()));
+        manager.client().nodes().list().forEach(each -> names.put(each.id(), each.hostname()));
 
         var tasks = new LinkedHashMap<String, Place>();
         for (TaskSummary task : all) {
@@ -154,7 +155,7 @@ public final class WayFinder {
         List<String> ids = targets.stream().limit(MAX_TASKS).toList();
         return places(
                 service,
-                manager.client().tasks(Map.of("service", List.of(service.id()), "id", ids)));
+                manager.client().tasks().list(Map.of("service", List.of(service.id()), "id", ids)));
     }
 
     private Way follow(Question question, ServiceSummary service, Map<String, Place> tasks)
@@ -197,7 +198,10 @@ public final class WayFinder {
                         .map(each ->
                                 new Fanout.Job<>(
                                         each.name(),
-                                        () -> apis.of(each).serviceForwarding(service.id(), port)))
+                                        () ->
+                                                apis.of(each)
+                                                        .diagnostics()
+                                                        .serviceForwarding(service.id(), port)))
                         .toList();
         var nodes = new HashMap<String, ServiceForwarding>();
         for (Outcome<ServiceForwarding> outcome : new Fanout(jobs.size()).run(jobs)) {

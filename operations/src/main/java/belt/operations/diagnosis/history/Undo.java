@@ -7,7 +7,6 @@ import belt.client.NetworkSummary;
 import belt.client.ServiceDocument;
 import belt.client.SharedFile;
 import belt.core.BeltException;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
@@ -104,9 +103,11 @@ public record Undo(HistoryEntry entry) {
     /// The object's spec as it is now; empty if there is none.
     private Optional<JsonObject> present(ClusterClient client) {
         return switch (entry.kind()) {
-            case "service" -> client.findService(entry.name()).map(each -> each.spec());
-            case "node" -> Optional.of(SpecMarks.without(client.requireNode(entry.id()).spec()));
-            case "cluster" -> Optional.of(SpecMarks.without(client.cluster().object("Spec")));
+            case "service" -> client.services().find(entry.name()).map(each -> each.spec());
+            case "node" ->
+                    Optional.of(SpecMarks.without(client.nodes().require(entry.id()).spec()));
+            case "cluster" ->
+                    Optional.of(SpecMarks.without(client.cluster().inspect().object("Spec")));
             case "network" ->
                     network(client).isPresent()
                             ? Optional.ofNullable(entry.after())
@@ -121,11 +122,13 @@ public record Undo(HistoryEntry entry) {
     }
 
     private Optional<NetworkSummary> network(ClusterClient client) {
-        return client.networks().stream().filter(each -> each.id().equals(entry.id())).findFirst();
+        return client.networks().list().stream()
+                .filter(each -> each.id().equals(entry.id()))
+                .findFirst();
     }
 
     private Optional<SharedFile> file(ClusterClient client) {
-        return client.files(kind()).stream()
+        return client.files().list(kind()).stream()
                 .filter(each -> each.id().equals(entry.id()))
                 .findFirst();
     }
@@ -135,36 +138,36 @@ public record Undo(HistoryEntry entry) {
     }
 
     /// Takes the change back.
-    public void run(ApiChanges changes) {
+    public void run(ClusterClient changes) {
         JsonObject before = entry.before();
         switch (entry.kind()) {
             case "service" -> service(changes, before);
-            case "node" -> changes.changeNode(entry.id(), SpecMarks.around(unchanged(before)));
-            case "cluster" -> changes.changeCluster(SpecMarks.around(unchanged(before)));
+            case "node" -> changes.nodes().change(entry.id(), SpecMarks.around(unchanged(before)));
+            case "cluster" -> changes.cluster().change(SpecMarks.around(unchanged(before)));
             case "network" -> {
                 if (before == null) {
-                    changes.removeNetwork(entry.id());
+                    changes.networks().remove(entry.id());
                 } else {
-                    changes.createNetwork(before);
+                    changes.networks().create(before);
                 }
             }
             default -> {
                 if (before == null) {
-                    changes.removeFile(kind(), entry.id());
+                    changes.files().remove(kind(), entry.id());
                 } else {
-                    changes.updateFile(file(changes.client()).orElseThrow(), before);
+                    changes.files().update(file(changes).orElseThrow(), before);
                 }
             }
         }
     }
 
-    private void service(ApiChanges changes, @Nullable JsonObject before) {
+    private void service(ClusterClient changes, @Nullable JsonObject before) {
         if (before == null) {
-            changes.removeService(entry.name());
+            changes.services().remove(entry.name());
         } else if (entry.after() == null) {
-            changes.createService(before);
+            changes.services().create(before);
         } else {
-            changes.changeService(entry.name(), unchanged(before));
+            changes.services().change(entry.name(), unchanged(before));
         }
     }
 

@@ -45,7 +45,7 @@ public record UndoGuard(Invocation invocation, Apis apis, HistoryEntry entry) {
     }
 
     private boolean isMarked() throws InterruptedException {
-        return NodeReplacement.isWorkedOn(apis.manager().client().requireNode(entry.id()));
+        return NodeReplacement.isWorkedOn(apis.manager().client().nodes().require(entry.id()));
     }
 
     private boolean isRunning() throws InterruptedException {

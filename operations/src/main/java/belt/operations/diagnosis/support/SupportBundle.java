@@ -84,35 +84,44 @@ public final class SupportBundle {
             files.put("cluster.txt", "no manager answers: " + e.getMessage() + "\n");
             return;
         }
-        document("cluster.json", () -> client.cluster().members());
+        document("cluster.json", () -> client.cluster().inspect().members());
         document(
                 "nodes.json",
-                () -> client.nodes().stream().map(each -> each.document().members()).toList());
+                () ->
+                        client.nodes().list().stream()
+                                .map(each -> each.document().members())
+                                .toList());
         document(
                 "services.json",
-                () -> client.services().stream().map(each -> each.document().members()).toList());
+                () ->
+                        client.services().list().stream()
+                                .map(each -> each.document().members())
+                                .toList());
         document(
                 "tasks.json",
                 () -> tasks(client).stream().map(each -> each.document().members()).toList());
         document(
                 "networks.json",
-                () -> client.networks().stream().map(each -> each.document().members()).toList());
+                () ->
+                        client.networks().list().stream()
+                                .map(each -> each.document().members())
+                                .toList());
         document(
                 "history.json",
-                () -> client.history().stream().map(SupportBundle::summary).toList());
+                () -> client.system().history().stream().map(SupportBundle::summary).toList());
     }
 
     /// Of a large service some in each state.
     private List<TaskSummary> tasks(ClusterClient client) {
-        List<ServiceSummary> services = client.services();
+        List<ServiceSummary> services = client.services().list();
         if (services.stream().mapToLong(ServiceSummary::desired).sum() <= MAX_TASKS) {
-            return client.tasks(Map.of());
+            return client.tasks().list(Map.of());
         }
         files.put(
                 "tasks.txt",
                 "tasks.json has only some tasks: of each large service the newest in each state\n");
         return services.stream()
-                .flatMap(each -> client.tasks(each, Map.of()).tasks().stream())
+                .flatMap(each -> client.tasks().sample(each, Map.of()).tasks().stream())
                 .limit(MAX_TASKS)
                 .toList();
     }
@@ -133,16 +142,16 @@ public final class SupportBundle {
         String folder = "nodes/" + machine.name() + "/";
         ClusterClient client = apis.of(machine);
         client.ping();
-        text(folder + "node.json", () -> client.report("/belt/v1/node"));
-        text(folder + "raft.json", () -> client.report("/belt/v1/raft"));
-        text(folder + "networks.json", () -> client.report("/belt/v1/diagnosis"));
-        text(folder + "metrics.txt", () -> client.report("/metrics"));
+        text(folder + "node.json", () -> client.system().report("/belt/v1/node"));
+        text(folder + "raft.json", () -> client.system().report("/belt/v1/raft"));
+        text(folder + "networks.json", () -> client.system().report("/belt/v1/diagnosis"));
+        text(folder + "metrics.txt", () -> client.system().report("/metrics"));
         text(folder + "beltd.log", () -> log(client));
         return machine;
     }
 
     private static String log(ClusterClient client) {
-        try (InputStream log = client.unitLog("beltd", LOG_LINES, false)) {
+        try (InputStream log = client.logs().unit("beltd", LOG_LINES, false)) {
             return new String(log.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             return "the connection broke: " + e.getMessage() + "\n";

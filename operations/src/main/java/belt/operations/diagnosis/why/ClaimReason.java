@@ -28,8 +28,9 @@ record ClaimReason(String reason, String next) {
                         .filter(names -> !names.isEmpty())
                         .distinct()
                         .toList();
-        List<ClaimSummary> stored = waiting.isEmpty() ? List.of() : client.claims();
-        Map<String, NodeVolumes> reports = stored.isEmpty() ? Map.of() : client.reportedVolumes();
+        List<ClaimSummary> stored = waiting.isEmpty() ? List.of() : client.volumes().claims();
+        Map<String, NodeVolumes> reports =
+                stored.isEmpty() ? Map.of() : client.volumes().reported();
         for (List<String> names : waiting) {
             List<ClaimSummary> claims =
                     stored.stream().filter(claim -> names.contains(claim.volume())).toList();

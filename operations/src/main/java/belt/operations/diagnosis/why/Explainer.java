@@ -56,7 +56,7 @@ public final class Explainer {
     public Explainer(ClusterClient client, InstantSource clock) {
         this.clock = clock;
         this.client = client;
-        this.services = client.services();
+        this.services = client.services().list();
         this.nodes = new NodeIndex(client);
     }
 
@@ -70,9 +70,9 @@ public final class Explainer {
                 .or(() -> findInSlot(name).map(this::task))
                 .or(() -> findRouted(name).map(this::service))
                 .or(() -> groups().findGroup(name, nodes::all))
-                .or(() -> client.findService(name).map(this::counted).map(this::service))
-                .or(() -> found(() -> client.requireTask(name)).map(this::task))
-                .or(() -> found(() -> client.requireNode(name)).map(this::node))
+                .or(() -> client.services().find(name).map(this::counted).map(this::service))
+                .or(() -> found(() -> client.tasks().require(name)).map(this::task))
+                .or(() -> found(() -> client.nodes().require(name)).map(this::node))
                 .orElseThrow(() -> unknown(name));
     }
 
@@ -83,7 +83,7 @@ public final class Explainer {
     /// @param name a service's
     public Details serviceDetails(String name) {
         ServiceSummary service = findService(name).orElseThrow(() -> unknown(name));
-        return details(service(service), client.tasks(service, Map.of()));
+        return details(service(service), client.tasks().sample(service, Map.of()));
     }
 
     /// @param id a node's
@@ -187,7 +187,7 @@ public final class Explainer {
     }
 
     private Explanation service(ServiceSummary service) {
-        TaskSummary.Sample sample = client.tasks(service, Map.of());
+        TaskSummary.Sample sample = client.tasks().sample(service, Map.of());
         List<TaskSummary> tasks = sample.tasks();
         long complete =
                 tasks.stream().filter(task -> task.state().word().equals("complete")).count();
@@ -203,7 +203,8 @@ public final class Explainer {
                                 + Words.count(Math.toIntExact(service.desired()), "task")
                                 + (service.desired() == 1 ? " runs" : " run");
         if ((service.isJob() || service.name().equals(GroupLabels.SERVICE))
-                && client.findTrial()
+                && client.cluster()
+                        .findTrial()
                         .filter(trial -> trial.suspended().contains(service.name()))
                         .isPresent()) {
             var reasons =
@@ -249,7 +250,7 @@ public final class Explainer {
         }
         var reasons = new ArrayList<>(why.reasons());
         ScalingSummary scaling =
-                found(() -> client.scaling(service))
+                found(() -> client.services().scaling(service))
                         .orElse(new ScalingSummary("the leader's beltd is too old for that", null));
         reasons.add("it has " + scale.range() + " replicas by its load: " + scaling.state());
         ScalingSummary.Step last = scaling.last();
@@ -293,7 +294,7 @@ public final class Explainer {
     }
 
     private Explanation task(TaskSummary task) {
-        ServiceSummary service = counted(client.requireService(task.serviceId()));
+        ServiceSummary service = counted(client.services().require(task.serviceId()));
         var slot = new TaskName(service.name(), TaskName.slotOf(task), "");
         var ofSlot = new TaskSummary.Sample(slot.tasks(client, service), Map.of());
         String error = Reasons.hasFailed(task) ? Reasons.error(task) : "";
@@ -312,7 +313,8 @@ public final class Explainer {
                         && !service.awaitsFirstRun()
                         && service.desired() == 0
                         && tasks.stream().noneMatch(task -> task.desired().equals("complete"));
-        List<NodeVerdict> verdicts = nowhere ? client.placement(service) : verdicts(service, tasks);
+        List<NodeVerdict> verdicts =
+                nowhere ? client.services().placement(service) : verdicts(service, tasks);
         // what failed before has nothing to do with a task that finds no node
         List<TaskSummary> telling =
                 verdicts.isEmpty() || kind.equals("task")
@@ -366,7 +368,8 @@ public final class Explainer {
     /// Empty unless a task finds no node. Every task is unplaced for a moment, also the one that replaces a failed one.
     private List<NodeVerdict> verdicts(ServiceSummary service, List<TaskSummary> tasks) {
         List<TaskSummary> unplaced = tasks.stream().filter(Reasons::isUnplaced).toList();
-        List<NodeVerdict> verdicts = unplaced.isEmpty() ? List.of() : client.placement(service);
+        List<NodeVerdict> verdicts =
+                unplaced.isEmpty() ? List.of() : client.services().placement(service);
         return Reasons.areAboutToBePlaced(unplaced, verdicts) ? List.of() : verdicts;
     }
 
@@ -377,7 +380,7 @@ public final class Explainer {
             return Optional.empty();
         }
         String last = "";
-        try (LogStream lines = client.taskLogs(task.id(), LOG_TAIL, false)) {
+        try (LogStream lines = client.logs().task(task.id(), LOG_TAIL, false)) {
             for (var line = lines.next(); line.isPresent(); line = lines.next()) {
                 last = line.get().text().isBlank() ? last : line.get().text().strip();
             }
@@ -446,7 +449,7 @@ public final class Explainer {
                 .filter(service -> service.missing() > 0)
                 .limit(MAX_SERVICES)
                 .flatMap(service ->
-                        client.placement(service).stream()
+                        client.services().placement(service).stream()
                                 .filter(each ->
                                         each.hostname().equals(node) && !each.obstacles().isEmpty())
                                 .map(each ->
@@ -457,7 +460,7 @@ public final class Explainer {
     }
 
     private List<TaskSummary> tasksOn(String node) {
-        return client.tasks(Map.of("node", List.of(node)));
+        return client.tasks().list(Map.of("node", List.of(node)));
     }
 
     private String name(TaskSummary task) {

@@ -42,7 +42,7 @@ public final class ManagerRules {
         if (new KeptRules(clusterContext).providers().isEmpty()) {
             return;
         }
-        var names = new HashSet<>(SiteRules.managers(manager.nodes()));
+        var names = new HashSet<>(SiteRules.managers(manager.nodes().list()));
         machines.forEach(machine -> names.add(machine.name()));
         // by their names too: a provider's listing may not show yet what the last call did
         change(machines, (machine, now) -> now || names.contains(machine.name()));

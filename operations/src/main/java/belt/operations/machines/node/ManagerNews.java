@@ -75,7 +75,7 @@ record ManagerNews(ClusterContext clusterContext) {
         try {
             Apis.Reached manager = apis.manager();
             if (!manager.standing().leaderless()) {
-                return ManagerPlace.of(clusterContext.cluster(), manager.client().nodes());
+                return ManagerPlace.of(clusterContext.cluster(), manager.client().nodes().list());
             }
         } catch (BeltException e) {
             clusterContext.out().detail("the cluster does not answer: " + e.getMessage());
@@ -116,7 +116,7 @@ record ManagerNews(ClusterContext clusterContext) {
                                         machine.name(),
                                         () -> {
                                             try (var client = apis.of(machine)) {
-                                                apis.changes(client)
+                                                client.membership()
                                                         .suggestManagers(
                                                                 ManagerPlace.addressesFrom(
                                                                         sites.network(machine)

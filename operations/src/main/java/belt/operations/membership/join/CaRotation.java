@@ -27,23 +27,23 @@ public record CaRotation(Invocation invocation, Apis apis) {
     /// @return the new root certificate in PEM
     /// @throws BeltException.StillRunning after the invocation's timeout: the cluster continues
     public String await(Progress progress) throws InterruptedException {
-        progress.expect(apis.manager().client().nodes().size());
+        progress.expect(apis.manager().client().nodes().list().size());
         var done = new HashSet<String>();
         var behind = new ArrayList<NodeSummary>();
         boolean over = new Polling(invocation).until(() -> isOver(progress, done, behind));
         if (!over) {
             throw late(behind);
         }
-        return apis.manager().client().rootPem();
+        return apis.manager().client().cluster().rootPem();
     }
 
     private boolean isOver(Progress progress, Set<String> done, List<NodeSummary> behind)
             throws InterruptedException {
         ClusterClient client = apis.manager().client();
-        JsonObject cluster = client.cluster();
+        JsonObject cluster = client.cluster().inspect();
         boolean rotating = cluster.flag("RootRotationInProgress");
         behind.clear();
-        for (NodeSummary node : client.nodes()) {
+        for (NodeSummary node : client.nodes().list()) {
             if (node.waits()) {
                 continue; // it has no certificate yet
             }

@@ -141,7 +141,8 @@ public record ClusterPool(ClusterContext clusterContext) {
             if (machine.state() == MachineState.ACTIVE) {
                 jobs.add(
                         new Fanout.Job<>(
-                                machine.name(), () -> seenBy(machine, apis.of(machine).node())));
+                                machine.name(),
+                                () -> seenBy(machine, apis.of(machine).system().node())));
             }
         }
         var used = new ArrayList<UsedRange>();
@@ -175,7 +176,7 @@ public record ClusterPool(ClusterContext clusterContext) {
         if (wanted.equals(PoolRequest.NONE)) {
             return;
         }
-        JsonObject cluster = manager.cluster();
+        JsonObject cluster = manager.cluster().inspect();
         List<Cidr> ranges = cluster.texts("DefaultAddrPool").stream().map(Cidr::parse).toList();
         int mask = (int) cluster.number("SubnetSize");
         boolean sameRanges =
@@ -216,7 +217,7 @@ public record ClusterPool(ClusterContext clusterContext) {
 
     private static List<Subnet> subnets(ClusterClient manager) {
         var subnets = new ArrayList<Subnet>();
-        for (NetworkSummary network : manager.networks()) {
+        for (NetworkSummary network : manager.networks().list()) {
             if (network.swarm()) {
                 boolean ingress = network.document().flag("Ingress");
                 network.document().objects("IPAM", "Config").stream()

@@ -94,9 +94,7 @@ public final class JoinFinish implements Finish {
 
     private synchronized TicketBook tickets() {
         if (tickets == null) {
-            tickets =
-                    TicketBook.of(
-                            ClusterKeys.of(clusterContext), () -> apis.changes(manager()), role);
+            tickets = TicketBook.of(ClusterKeys.of(clusterContext), () -> manager(), role);
         }
         return tickets;
     }
@@ -160,7 +158,7 @@ public final class JoinFinish implements Finish {
         Map<String, WaitingNode> waiting;
         try {
             ClusterClient client = manager();
-            lastSeen = client.nodes();
+            lastSeen = client.nodes().list();
             nodes =
                     lastSeen.stream()
                             .collect(
@@ -169,7 +167,7 @@ public final class JoinFinish implements Finish {
             waiting =
                     role == JoinRole.WORKER
                             ? Map.of()
-                            : client.waiting().stream()
+                            : client.membership().waiting().stream()
                                     .collect(
                                             Collectors.toMap(
                                                     WaitingNode::name, each -> each, (a, _) -> a));

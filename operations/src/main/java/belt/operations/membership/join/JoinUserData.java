@@ -60,7 +60,7 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
         }
         ClusterClient manager = Apis.of(clusterContext).manager().client();
         List<NodeBundle> bundles = bundles();
-        List<NodeSummary> nodes = manager.nodes();
+        List<NodeSummary> nodes = manager.nodes().list();
         SiteSurvey survey = new SiteSurvey(clusterContext).withMembers(nodes);
         var labels = new ArrayList<>(NodeProvisioning.nodeLabels(spec.labels()));
         List<Site> sites;
@@ -75,7 +75,7 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
         }
         List<ManagerPlace> managers = ManagerPlace.of(clusterContext.cluster(), nodes);
         List<JoinScript.Manager> inOneSite =
-                manager.node().managers().stream().map(JoinScript.Manager::near).toList();
+                manager.system().node().managers().stream().map(JoinScript.Manager::near).toList();
         if (Apis.of(clusterContext).findOwnNode().isEmpty()) { // else belt up has done it
             shelve(nodes, bundles);
         }
@@ -88,7 +88,7 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
                                 sites,
                                 site -> survey.several() ? from(site, managers) : inOneSite),
                         survey.several(),
-                        manager.rootPem(),
+                        manager.cluster().rootPem(),
                         bundles,
                         engine,
                         labels,
@@ -137,7 +137,7 @@ public record JoinUserData(ClusterContext clusterContext, Progress progress) {
 
     /// Gives the managers the bundles now, so that later machines need not wait for that.
     public void prepare() throws InterruptedException {
-        shelve(Apis.of(clusterContext).manager().client().nodes(), bundles());
+        shelve(Apis.of(clusterContext).manager().client().nodes().list(), bundles());
     }
 
     /// Those that joining machines may get.

@@ -11,7 +11,6 @@ import belt.core.Outcome;
 import belt.core.Secret;
 import belt.net.Cidr;
 import belt.operations.Progress;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.ManagerPlace;
 import belt.operations.access.api.Polling;
@@ -47,7 +46,7 @@ public final class Joiner {
             throws InterruptedException {
         Apis apis = Apis.of(clusterContext);
         ClusterClient client = apis.of(machine);
-        NodeInfo node = client.node();
+        NodeInfo node = client.system().node();
         var pools = new ClusterPool(clusterContext);
         if (node.manager()) {
             pools.requireSame(client, wanted);
@@ -61,8 +60,8 @@ public final class Joiner {
         }
         PoolRequest pool = pools.choose(apis, machine, node, wanted, remedy);
         new ManagerRules(clusterContext).addFirst(machine);
-        return apis.changes(client)
-                .initCluster("", pool.ranges().stream().map(Cidr::toString).toList(), pool.mask());
+        return client.membership()
+                .init("", pool.ranges().stream().map(Cidr::toString).toList(), pool.mask());
     }
 
     /// Joins machines to the cluster of a manager. A machine that is in it already is no failure.
@@ -99,7 +98,7 @@ public final class Joiner {
             Consumer<Outcome<String>> arrived)
             throws InterruptedException {
         Apis apis = Apis.of(clusterContext);
-        List<NodeSummary> nodes = apis.of(manager).nodes();
+        List<NodeSummary> nodes = apis.of(manager).nodes().list();
         SiteSurvey sites =
                 new SiteSurvey(clusterContext).withMembers(nodes).withMachines(machines, asManager);
         sites.require();
@@ -122,12 +121,12 @@ public final class Joiner {
                             () -> {
                                 // thousands of open connections would take belt's memory
                                 try (ClusterClient client = apis.of(machine)) {
-                                    NodeInfo before = client.node();
+                                    NodeInfo before = client.system().node();
                                     used.addAll(ClusterPool.seenBy(machine, before));
                                     return join(
                                             clusterContext,
                                             apis.of(manager),
-                                            apis.changes(client),
+                                            client,
                                             machine,
                                             before,
                                             invitation);
@@ -162,8 +161,8 @@ public final class Joiner {
             List<NodeSummary> nodes,
             SiteSurvey sites,
             boolean asManager) {
-        SwarmTokens tokens = manager.tokens();
-        NodeInfo node = manager.node();
+        SwarmTokens tokens = manager.cluster().tokens();
+        NodeInfo node = manager.system().node();
         var managers = new ArrayList<String>();
         node.managers().stream()
                 .filter(address -> address.startsWith(node.address() + ":"))
@@ -194,7 +193,7 @@ public final class Joiner {
     private static String join(
             ClusterContext clusterContext,
             ClusterClient manager,
-            ApiChanges api,
+            ClusterClient api,
             Machine machine,
             NodeInfo before,
             Invitation invitation)
@@ -204,7 +203,7 @@ public final class Joiner {
                 throw stranger(machine, before);
             }
             if (invitation.asManager()
-                    && manager.requireNode(before.id()).role().equals("manager")) {
+                    && manager.nodes().require(before.id()).role().equals("manager")) {
                 awaitMember(clusterContext, manager, machine, before.id(), true);
             }
             String hint =
@@ -215,7 +214,7 @@ public final class Joiner {
         }
         boolean settled = true;
         try {
-            api.join(invitation.managersFor(machine), invitation.token(), "");
+            api.membership().join(invitation.managersFor(machine), invitation.token(), "");
         } catch (BeltException e) {
             settled = false;
             if (!String.valueOf(e.getMessage()).contains(GOES_ON)) {
@@ -229,7 +228,7 @@ public final class Joiner {
                     clusterContext,
                     manager,
                     machine,
-                    api.client().node().id(),
+                    api.system().node().id(),
                     invitation.asManager());
         }
         return "This node joined a swarm as a " + (invitation.asManager() ? "manager." : "worker.");
@@ -249,7 +248,7 @@ public final class Joiner {
                             machine.name() + (asManager ? " votes as a manager" : " is ready"),
                             CoreProblem.DEADLINE,
                             () -> {
-                                NodeSummary node = manager.requireNode(id);
+                                NodeSummary node = manager.nodes().require(id);
                                 return asManager ? node.manager() : node.ready();
                             });
         } catch (BeltException.StillRunning e) {

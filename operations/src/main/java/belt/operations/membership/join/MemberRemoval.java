@@ -57,7 +57,7 @@ public record MemberRemoval(
                         new Fanout.Job<>(
                                 node.hostname(),
                                 () -> {
-                                    apis.changes(manager).removeNode(node.id(), true);
+                                    manager.nodes().remove(node.id(), true);
                                     return node.id();
                                 }));
             }

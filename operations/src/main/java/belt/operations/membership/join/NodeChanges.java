@@ -31,7 +31,7 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
 
     /// All nodes. Like every request here it outlasts an election, and a manager that has just become a worker.
     public List<NodeSummary> list() throws InterruptedException {
-        return read(ClusterClient::nodes);
+        return read(client -> client.nodes().list());
     }
 
     private <T> T read(Function<ClusterClient, T> request) throws InterruptedException {
@@ -51,7 +51,7 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
         change(node, spec -> spec.put(role, "Role"));
         settle(
                 node.hostname() + " is a " + role,
-                () -> manager().requireNode(nodeId).manager() == asManager);
+                () -> manager().nodes().require(nodeId).manager() == asManager);
         if (!asManager) {
             rules.remove(node.hostname(), () -> true);
         }
@@ -66,7 +66,7 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
         settle(
                 "node " + hostname + " is there",
                 () -> {
-                    MachineNodes.find(manager().nodes(), hostname).ifPresent(found::set);
+                    MachineNodes.find(manager().nodes().list(), hostname).ifPresent(found::set);
                     return found.get() != null;
                 });
         change(
@@ -83,7 +83,7 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
                 "node " + node.hostname() + " could be removed",
                 () -> {
                     try {
-                        apis.changes(manager()).removeNode(node.id(), true);
+                        manager().nodes().remove(node.id(), true);
                     } catch (BeltException.NotFound _) {
                         // an attempt whose answer was lost has done it
                     }
@@ -93,7 +93,7 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
 
     /// A node as it is now.
     public NodeSummary require(String nodeId) throws InterruptedException {
-        return read(client -> client.requireNode(nodeId));
+        return read(client -> client.nodes().require(nodeId));
     }
 
     /// Repeats a change of a node's spec if the managers lose their leader meanwhile: the same change twice is one.
@@ -102,7 +102,7 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
         settle(
                 "node " + node.hostname() + " could be changed",
                 () -> {
-                    apis.changes(manager()).changeNode(node.id(), edit);
+                    manager().nodes().change(node.id(), edit);
                     return true;
                 });
     }

@@ -1,6 +1,5 @@
 package belt.operations.membership.join;
 
-import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -45,7 +44,7 @@ public final class SiteSurvey {
 
     /// Adds the members that are machines on record.
     ///
-    /// @param members as {@link ClusterClient#nodes} lists them
+    /// @param members as {@link belt.client.NodeClient#list} lists them
     public SiteSurvey withMembers(List<NodeSummary> members) {
         nodes = List.copyOf(members);
         for (NodeSummary node : members) {

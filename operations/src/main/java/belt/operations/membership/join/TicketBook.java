@@ -1,9 +1,9 @@
 package belt.operations.membership.join;
 
+import belt.client.ClusterClient;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Secret;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.machines.creation.FirstBoot;
 import belt.operations.workspace.cluster.ClusterKeys;
 import belt.pki.JoinToken;
@@ -26,12 +26,12 @@ public final class TicketBook implements FirstBoot {
 
     private static final String PURPOSE = "belt join ticket ";
 
-    private final Supplier<ApiChanges> manager;
+    private final Supplier<ClusterClient> manager;
     private final JoinRole role;
     private final String digest;
     private final Secret key;
 
-    private TicketBook(Supplier<ApiChanges> manager, JoinRole role, String digest, Secret key) {
+    private TicketBook(Supplier<ClusterClient> manager, JoinRole role, String digest, Secret key) {
         this.manager = manager;
         this.role = role;
         this.digest = digest;
@@ -40,14 +40,14 @@ public final class TicketBook implements FirstBoot {
 
     /// @param manager a manager's API, found anew each time
     /// @throws BeltException.MissingCredentials if the key of the operator CA is not at hand
-    static TicketBook of(ClusterKeys keys, Supplier<ApiChanges> manager, JoinRole role) {
+    static TicketBook of(ClusterKeys keys, Supplier<ClusterClient> manager, JoinRole role) {
         Secret key =
                 keys.findCaKey()
                         .orElseThrow(() ->
                                 new BeltException.MissingCredentials(
                                         CoreProblem.STATE_DAMAGED,
                                         "the key of the cluster's operator CA is not here; tickets are made with it"));
-        String digest = JoinToken.digestOf(manager.get().client().rootPem());
+        String digest = JoinToken.digestOf(manager.get().cluster().rootPem());
         return new TicketBook(manager, role, digest, key);
     }
 
@@ -55,6 +55,7 @@ public final class TicketBook implements FirstBoot {
     public Batch complete(Batch invocation) {
         JoinToken ticket = ticket(invocation.token());
         manager.get()
+                .membership()
                 .putTicket(ticket.id(), role.word(), invocation.id(), invocation.names(), VALID);
         String text =
                 JoinScript.filled(
@@ -67,7 +68,7 @@ public final class TicketBook implements FirstBoot {
 
     /// Revokes the tickets of calls.
     void revoke(Collection<String> tokens) {
-        tokens.forEach(token -> manager.get().removeTicket(ticket(token).id()));
+        tokens.forEach(token -> manager.get().membership().removeTicket(ticket(token).id()));
     }
 
     /// The ticket of a call.

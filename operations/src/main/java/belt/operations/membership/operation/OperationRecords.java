@@ -46,7 +46,8 @@ public record OperationRecords(Apis apis) {
 
     /// Ends the interrupted records of a command that has nothing left to do.
     void finish(String command, Instant now) throws InterruptedException {
-        for (ClusterOperation each : of(apis.manager().client().cluster().object("Spec"))) {
+        for (ClusterOperation each :
+                of(apis.manager().client().cluster().inspect().object("Spec"))) {
             if (each.command().equals(command) && each.at(now).state() == State.INTERRUPTED) {
                 write(each.with(State.DONE, now, "nothing was left to do"));
             }
@@ -102,7 +103,7 @@ public record OperationRecords(Apis apis) {
     }
 
     private void change(UnaryOperator<JsonObject> change) throws InterruptedException {
-        apis.changes(apis.manager().client()).changeCluster(change);
+        apis.manager().client().cluster().change(change);
     }
 
     private static List<ClusterOperation> of(JsonObject spec) {
@@ -117,13 +118,13 @@ public record OperationRecords(Apis apis) {
     /// All that belts and the managers work on, or did lately.
     public List<ClusterOperation> list(Instant now) throws InterruptedException {
         ClusterClient client = apis.manager().client();
-        JsonObject cluster = client.cluster();
+        JsonObject cluster = client.cluster().inspect();
         var all = new ArrayList<ClusterOperation>();
         of(cluster.object("Spec")).stream().map(each -> each.at(now)).forEach(all::add);
         if (cluster.flag("RootRotationInProgress")) {
-            all.add(ManagersOperation.caRotation(client.nodes(), cluster));
+            all.add(ManagersOperation.caRotation(client.nodes().list(), cluster));
         }
-        client.services().stream()
+        client.services().list().stream()
                 .flatMap(service -> ManagersOperation.update(service).stream())
                 .forEach(all::add);
         return all;

@@ -65,8 +65,8 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
         Map<String, Long> before = running(client, ids);
 
         for (NodeSummary node : nodes) {
-            apis.changes(client)
-                    .changeNode(
+            client.nodes()
+                    .change(
                             node.id(),
                             spec -> {
                                 var labels = new LinkedHashMap<>(spec.textMap("Labels"));
@@ -115,8 +115,10 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
     public void drain(List<NodeSummary> nodes) throws InterruptedException {
         begin(nodes);
         for (NodeSummary node : nodes) {
-            apis.changes(apis.manager().client())
-                    .changeNode(node.id(), spec -> spec.remove("Labels", NodeLabels.EVACUATED));
+            apis.manager()
+                    .client()
+                    .nodes()
+                    .change(node.id(), spec -> spec.remove("Labels", NodeLabels.EVACUATED));
         }
     }
 
@@ -139,8 +141,8 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
         apis.changeThroughElections(
                 node.hostname() + " is drained",
                 changes -> {
-                    running(changes.client(), ids).forEach(before::putIfAbsent);
-                    changes.changeNode(nodeId, spec -> spec.put("drain", "Availability"));
+                    running(changes, ids).forEach(before::putIfAbsent);
+                    changes.nodes().change(nodeId, spec -> spec.put("drain", "Availability"));
                 });
         try {
             await(ids, node.ready() ? before : Map.of());
@@ -158,16 +160,18 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
             apis.changeThroughElections(
                     node.hostname() + " has its availability back",
                     changes ->
-                            changes.changeNode(
-                                    node.id(),
-                                    spec -> {
-                                        var labels = new LinkedHashMap<>(spec.textMap("Labels"));
-                                        String before = labels.remove(NodeLabels.EVACUATED);
-                                        return before == null
-                                                ? spec
-                                                : spec.put(labels, "Labels")
-                                                        .put(before, "Availability");
-                                    }));
+                            changes.nodes()
+                                    .change(
+                                            node.id(),
+                                            spec -> {
+                                                var labels =
+                                                        new LinkedHashMap<>(spec.textMap("Labels"));
+                                                String before = labels.remove(NodeLabels.EVACUATED);
+                                                return before == null
+                                                        ? spec
+                                                        : spec.put(labels, "Labels")
+                                                                .put(before, "Availability");
+                                            }));
         }
     }
 
@@ -177,7 +181,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
         List<TaskSummary> tasks = on(client, ids);
         Set<String> claimed = claimedOn(client, ids);
         Set<String> here = tasks.stream().map(TaskSummary::serviceId).collect(Collectors.toSet());
-        return client.services().stream()
+        return client.services().list().stream()
                 .filter(service -> here.contains(service.id()))
                 .filter(service -> service.mode().equals("replicated"))
                 .collect(
@@ -188,7 +192,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
     }
 
     private static Set<String> claimedOn(ClusterClient client, Set<String> ids) {
-        return client.claims().stream()
+        return client.volumes().claims().stream()
                 .filter(claim -> ids.contains(claim.nodeId()))
                 .map(ClaimSummary::volume)
                 .collect(Collectors.toSet());
@@ -219,7 +223,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
                                 .collect(Collectors.toSet()));
         // an interrupted run has stopped the tasks already
         boolean resumed = nodes.stream().anyMatch(Evacuation::isMarked);
-        return client.services().stream()
+        return client.services().list().stream()
                 .filter(service -> service.mode().equals("replicated"))
                 .filter(service ->
                         claimed.stream().anyMatch(new ServiceVolumes(service.spec())::uses))
@@ -239,7 +243,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
                             "the tasks with claimed volumes run again",
                             ServiceProblem.NO_ROOM,
                             () ->
-                                    apis.manager().client().services().stream()
+                                    apis.manager().client().services().list().stream()
                                             .allMatch(service ->
                                                     service.running()
                                                             >= Math.min(
@@ -250,7 +254,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
     }
 
     private static List<TaskSummary> on(ClusterClient client, Set<String> ids) {
-        return client.tasks(Map.of("node", List.copyOf(ids))).stream()
+        return client.tasks().list(Map.of("node", List.copyOf(ids))).stream()
                 .filter(TaskSummary::running)
                 .toList();
     }
@@ -260,7 +264,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
         return on(client, ids).stream()
                 .map(TaskSummary::nodeId)
                 .distinct()
-                .anyMatch(id -> client.requireNode(id).ready());
+                .anyMatch(id -> client.nodes().require(id).ready());
     }
 
     private void await(Set<String> ids, Map<String, Long> before) throws InterruptedException {
@@ -293,7 +297,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
     private Set<String> missing(
             ClusterClient client, Map<String, Long> before, Map<String, StallDetector> stalls) {
         var missing = new HashSet<String>();
-        for (ServiceSummary service : client.services()) {
+        for (ServiceSummary service : client.services().list()) {
             Long wanted = before.get(service.id());
             if (wanted == null || service.running() >= Math.min(wanted, service.desired())) {
                 continue;
@@ -301,12 +305,13 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
             missing.add(service.name());
             stalls.computeIfAbsent(service.id(), _ -> new StallDetector())
                     .look(
-                            client.tasks(
-                                    Map.of(
-                                            "service",
-                                            List.of(service.id()),
-                                            "_up-to-date",
-                                            List.of("true"))),
+                            client.tasks()
+                                    .list(
+                                            Map.of(
+                                                    "service",
+                                                    List.of(service.id()),
+                                                    "_up-to-date",
+                                                    List.of("true"))),
                             RESTART_DELAY,
                             clusterContext.environment().clock().instant())
                     .ifPresent(stall -> {

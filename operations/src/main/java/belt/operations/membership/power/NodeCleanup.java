@@ -122,7 +122,7 @@ public record NodeCleanup(ClusterContext clusterContext, Progress progress) {
     private void leave(Machine machine) {
         try {
             Apis apis = Apis.of(clusterContext);
-            apis.changes(apis.of(machine)).leave(true);
+            apis.of(machine).membership().leave(true);
         } catch (BeltException e) {
             clusterContext.out().detail(machine.name() + " did not leave: " + e.getMessage());
         }

@@ -72,7 +72,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
                 next.name().equals(old.spec().textMap("Labels").get(NodeLabels.REPLACED_BY));
         boolean serves =
                 !begun
-                        && Apis.of(clusterContext).manager().client().nodes().stream()
+                        && Apis.of(clusterContext).manager().client().nodes().list().stream()
                                 .filter(node -> node.hostname().equals(next.name()) && node.ready())
                                 .map(node -> node.spec().textMap("Labels"))
                                 .anyMatch(labels ->
@@ -253,7 +253,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
                 .findFirst()
                 .ifPresent(machine -> {
                     try {
-                        apis.changes(apis.of(machine)).leave(true);
+                        apis.of(machine).membership().leave(true);
                     } catch (BeltException e) {
                         clusterContext.out().detail(name + ": " + e.getMessage());
                     }

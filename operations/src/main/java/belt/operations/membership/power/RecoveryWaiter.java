@@ -124,9 +124,9 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
         try {
             Apis apis = Apis.of(clusterContext);
             ClusterClient client = apis.manager().client();
-            for (NodeSummary node : MachineNodes.of(client.nodes()).values()) {
+            for (NodeSummary node : MachineNodes.of(client.nodes().list()).values()) {
                 if (names.contains(node.hostname())) {
-                    apis.changes(client).changeNode(node.id(), edit);
+                    client.nodes().change(node.id(), edit);
                 }
             }
         } catch (BeltException e) {
@@ -145,7 +145,7 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
         var names = new HashSet<String>();
         try {
             Apis apis = Apis.of(clusterContext);
-            apis.manager().client().nodes().forEach(node -> names.add(node.hostname()));
+            apis.manager().client().nodes().list().forEach(node -> names.add(node.hostname()));
         } catch (BeltException e) {
             clusterContext.out().detail("the cluster does not answer: " + e.getMessage());
         }
@@ -155,7 +155,7 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
     private Collection<String> ready(Apis apis) throws InterruptedException {
         var ready = new HashSet<String>();
         try {
-            for (NodeSummary node : apis.manager().client().nodes()) {
+            for (NodeSummary node : apis.manager().client().nodes().list()) {
                 NodeSummary.Standing standing = node.standing();
                 boolean back = standing == null || standing.reachability().equals("reachable");
                 if (node.ready() && back) {

@@ -24,7 +24,7 @@ public final class InterruptedUpgrades {
     ///
     /// @return what was done, and what somebody has to do
     public static List<String> release(Apis apis) throws InterruptedException {
-        List<NodeSummary> nodes = apis.manager().client().nodes();
+        List<NodeSummary> nodes = apis.manager().client().nodes().list();
         List<NodeSummary> drained = nodes.stream().filter(Evacuation::isMarked).toList();
         Evacuation.end(apis, drained);
         var lines = new ArrayList<String>();

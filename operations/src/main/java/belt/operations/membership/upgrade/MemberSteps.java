@@ -33,7 +33,7 @@ record MemberSteps(ClusterContext clusterContext, Progress progress) {
     }
 
     private NodeSummary current(NodeSummary node) throws InterruptedException {
-        return Apis.of(clusterContext).manager().client().requireNode(node.id());
+        return Apis.of(clusterContext).manager().client().nodes().require(node.id());
     }
 
     /// The state of the managers may have changed since the plan was made.

@@ -20,7 +20,12 @@ public record UpgradeRun(ClusterContext clusterContext, Progress progress, Strin
             if (plan.inPlace().steps().isEmpty()) {
                 return;
             }
-            nodes = Apis.of(clusterContext).manager().client().nodes(); // another manager leads now
+            nodes =
+                    Apis.of(clusterContext)
+                            .manager()
+                            .client()
+                            .nodes()
+                            .list(); // another manager leads now
         }
         List<Outcome<Machine>> outcomes =
                 new NodeUpgrade(

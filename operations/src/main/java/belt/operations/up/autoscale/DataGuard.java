@@ -25,7 +25,7 @@ final class DataGuard {
     DataGuard(ClusterClient manager, Room room) {
         this.manager = manager;
         this.room = room;
-        this.held = new HashMap<>(manager.reportedVolumes());
+        this.held = new HashMap<>(manager.volumes().reported());
     }
 
     static boolean isDown(NodeSummary node) {
@@ -43,7 +43,7 @@ final class DataGuard {
         ids.forEach(held::remove);
         ids.stream()
                 .gather(Gatherers.windowFixed(NODES_PER_REQUEST))
-                .forEach(some -> held.putAll(manager.surveyVolumes(some)));
+                .forEach(some -> held.putAll(manager.volumes().survey(some)));
     }
 
     /// Why a node must stay.

@@ -1,6 +1,7 @@
 package belt.operations.up.autoscale;
 
 import belt.client.ClaimSummary;
+import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
@@ -8,7 +9,6 @@ import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.Progress;
-import belt.operations.access.api.ApiChanges;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.ssh.ClusterSsh;
@@ -121,8 +121,8 @@ final class GroupChanges {
 
     private void change(List<NodeSummary> nodes, UnaryOperator<JsonObject> change)
             throws InterruptedException {
-        ApiChanges manager = apis.changes(apis.manager().client());
-        each(nodes, node -> manager.changeNode(node.id(), change));
+        ClusterClient manager = apis.manager().client();
+        each(nodes, node -> manager.nodes().change(node.id(), change));
     }
 
     private interface NodeWork {
@@ -247,7 +247,7 @@ final class GroupChanges {
         for (Creation creation : open(group)) {
             // A machine may have joined, got data and lost its node record in the meantime.
             List<String> withClaims =
-                    apis.manager().client().claims().stream()
+                    apis.manager().client().volumes().claims().stream()
                             .map(ClaimSummary::hostname)
                             .filter(creation.request().names()::contains)
                             .toList();
@@ -298,7 +298,7 @@ final class GroupChanges {
     /// The image `hello` is in no registry. A manager has neither the image nor a way to log in.
     private void loadHello(List<String> names) throws InterruptedException {
         if (apis.findOwnNode().isEmpty()
-                && apis.manager().client().services().stream()
+                && apis.manager().client().services().list().stream()
                         .map(ServiceSummary::image)
                         .anyMatch(HelloSource::makes)) {
             OutcomeSummary.require(

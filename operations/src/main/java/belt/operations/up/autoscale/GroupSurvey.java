@@ -92,7 +92,7 @@ final class GroupSurvey {
     Situation look(ClusterClient manager, GroupRules rules, GroupStatus status, boolean thorough)
             throws InterruptedException {
         Instant now = context.environment().clock().instant();
-        List<NodeSummary> all = manager.nodes();
+        List<NodeSummary> all = manager.nodes().list();
         Map<String, NodeSummary> nodes = MachineNodes.of(all);
         keptDead = status.keptDead();
         List<NodeSummary> down =

@@ -46,7 +46,7 @@ final class StatusBoard {
             write(Map.of());
         }
         Map<String, String> labels =
-                Apis.of(context).manager().client().cluster().textMap("Spec", "Labels");
+                Apis.of(context).manager().client().cluster().inspect().textMap("Spec", "Labels");
         status = GroupStatus.in(labels);
         String text = labels.getOrDefault(GroupLabels.RULES, "");
         if (!text.equals(rulesText)) {
@@ -224,8 +224,10 @@ final class StatusBoard {
 
     private synchronized void write(Map<String, String> labels) throws InterruptedException {
         Apis apis = Apis.of(context);
-        apis.changes(apis.manager().client())
-                .changeCluster(spec -> {
+        apis.manager()
+                .client()
+                .cluster()
+                .change(spec -> {
                     GroupStatus stored = GroupStatus.in(spec.textMap("Labels"));
                     for (UnaryOperator<GroupStatus> change : unwritten) {
                         stored = change.apply(stored);

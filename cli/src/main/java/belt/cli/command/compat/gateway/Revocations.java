@@ -27,7 +27,7 @@ final class Revocations implements Predicate<String> {
         if (!read || System.nanoTime() - readAtNanos > KEPT_NANOS) {
             try {
                 revoked =
-                        apis.manager().client().operators().stream()
+                        apis.manager().client().operators().list().stream()
                                 .filter(each -> each.revoked() != null)
                                 .map(OperatorSummary::serial)
                                 .collect(Collectors.toSet());

@@ -1,0 +1,190 @@
+package belt.client;
+
+import belt.client.link.Connection;
+import belt.client.link.Patience;
+import belt.client.link.Upload;
+import belt.core.BeltException;
+import belt.core.Secret;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// Sends the requests of all subject clients and parses the responses. Every request that can change something is checked against the
+/// {@link ChangePolicy} before a connection is opened.
+final class ApiRequests {
+    static final byte[] NOTHING = new byte[0];
+
+    private static final int MAX_ATTEMPTS = 30;
+
+    private final Wire wire;
+    private final ChangePolicy policy;
+
+    ApiRequests(Wire wire, ChangePolicy policy) {
+        this.wire = wire;
+        this.policy = policy;
+    }
+
+    /// The same connections and policy, with a fallback for requests that need a manager.
+    ApiRequests orElse(Supplier<ApiRequests> manager) {
+        return new ApiRequests(new Wire(wire, () -> manager.get().wire), policy);
+    }
+
+    String place() {
+        return wire.place();
+    }
+
+    Wire.Reply send(String method, String path, byte[] body) {
+        return send(method, path, body, "");
+    }
+
+    /// @param headers additional header lines, each with its line ending
+    Wire.Reply send(String method, String path, byte[] body, String headers) {
+        if (!method.equals("GET")) {
+            policy.requireAllowed(method, path, place());
+        }
+        return wire.ask(method, path, body, headers);
+    }
+
+    Wire.Reply get(String path, Patience patience) {
+        return wire.ask("GET", path, NOTHING, "", patience);
+    }
+
+    byte[] get(String path) {
+        return send("GET", path, NOTHING).body();
+    }
+
+    JsonObject getObject(String path) {
+        return object(get(path));
+    }
+
+    List<JsonObject> getList(String path) {
+        return list(get(path));
+    }
+
+    /// Empty if the object or the route does not exist.
+    Optional<JsonObject> find(String path) {
+        try {
+            return Optional.of(getObject(path));
+        } catch (BeltException.NotFound _) {
+            return Optional.empty();
+        }
+    }
+
+    byte[] post(String path) {
+        return send("POST", path, NOTHING).body();
+    }
+
+    byte[] post(String path, JsonObject body) {
+        return send("POST", path, body.bytes()).body();
+    }
+
+    /// Sends an update of version 0, which no object has. The manager validates it but never applies it, so a read-only client may send it.
+    void probeUpdate(String objectPath, JsonObject body) {
+        wire.ask("POST", objectPath + "/update?version=0", body.bytes());
+    }
+
+    byte[] put(String path, JsonObject body) {
+        return send("PUT", path, body.bytes()).body();
+    }
+
+    byte[] delete(String path) {
+        return send("DELETE", path, NOTHING).body();
+    }
+
+    InputStream stream(String path) {
+        return wire.stream(path);
+    }
+
+    Connection.Answer open(String path) {
+        return wire.open(path);
+    }
+
+    void upload(String path, Upload body, String headers, Consumer<String> lines) {
+        policy.requireAllowed("POST", path, place());
+        wire.upload(path, body, headers, lines);
+    }
+
+    List<JsonObject> list(byte[] text) {
+        try {
+            return JsonObject.parseList(text);
+        } catch (IOException e) {
+            throw notUnderstood(e);
+        }
+    }
+
+    /// Makes a request that older versions do not have, and reports their 404 as a version problem.
+    <T> T requireSupport(Supplier<T> read) {
+        try {
+            return read.get();
+        } catch (BeltException.NotFound e) {
+            throw new BeltException.OperationFailed(
+                            ClientProblem.NOT_UNDERSTOOD,
+                            place() + " does not know this request: its beltd is older than belt",
+                            e)
+                    .withRemedy("belt version --nodes");
+        }
+    }
+
+    /// Each version conflict means that another change succeeded, so limiting the attempts is sufficient.
+    static <T> T retried(Supplier<T> change) {
+        for (int left = MAX_ATTEMPTS - 1; ; left--) {
+            try {
+                return change.get();
+            } catch (BeltException.Conflict e) {
+                if (left == 0 || !ApiFailure.isOutOfSequence(e)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    JsonObject object(byte[] text) {
+        try {
+            return JsonObject.parse(text);
+        } catch (IOException e) {
+            throw notUnderstood(e);
+        }
+    }
+
+    BeltException notUnderstood(IOException e) {
+        return new BeltException.OperationFailed(
+                ClientProblem.NOT_UNDERSTOOD,
+                place() + " answered what belt does not understand: " + e.getMessage(),
+                e);
+    }
+
+    static String registryAuth(Secret login) {
+        return login.reveal().isEmpty() ? "" : "X-Registry-Auth: " + login.reveal() + "\r\n";
+    }
+
+    static String word(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    static String filters(Map<String, List<String>> filters) {
+        if (filters.isEmpty()) {
+            return "";
+        }
+        var json = JsonObject.empty();
+        filters.forEach((name, values) -> json.put(values, name));
+        return query(Map.of("filters", json.toString()));
+    }
+
+    static String query(Map<String, String> values) {
+        return "?"
+                + values.entrySet().stream()
+                        .map(each -> each.getKey() + "=" + word(each.getValue()))
+                        .collect(Collectors.joining("&"));
+    }
+
+    void close() {
+        wire.close();
+    }
+}

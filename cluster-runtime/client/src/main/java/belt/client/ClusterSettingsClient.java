@@ -1,0 +1,106 @@
+package belt.client;
+
+import static belt.client.ApiRequests.retried;
+
+import belt.core.BeltException;
+import belt.core.Secret;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// The cluster as a whole: its settings, CA, join tokens and backups.
+public final class ClusterSettingsClient {
+    private final ApiRequests api;
+
+    ClusterSettingsClient(ApiRequests api) {
+        this.api = api;
+    }
+
+    /// The cluster's whole state, with its CA's key and all secrets.
+    public byte[] backup() {
+        return api.get("/belt/v1/backup");
+    }
+
+    /// Continues a cluster on this node, as its only manager.
+    ///
+    /// @param backup what {@link #backup()} returned
+    /// @param trial whether to suspend its jobs and its autoscaler
+    /// @return the node's id
+    public String restore(byte[] backup, boolean trial) {
+        try {
+            return String.valueOf(
+                    JsonObject.parseAny(
+                            (trial
+                                            ? api.requireSupport(() ->
+                                                    api.send("POST", "/belt/v1/trial", backup))
+                                            : api.send("POST", "/belt/v1/restore", backup))
+                                    .body()));
+        } catch (IOException e) {
+            throw api.notUnderstood(e);
+        }
+    }
+
+    /// Empty unless the cluster is a trial restore.
+    public Optional<TrialRestore> findTrial() {
+        try {
+            JsonObject trial = api.getObject("/belt/v1/trial");
+            return trial.flag("Active")
+                    ? Optional.of(new TrialRestore(trial.texts("Suspended")))
+                    : Optional.empty();
+        } catch (BeltException.NotFound _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Resumes what a trial restore has suspended.
+    public void endTrial() {
+        api.delete("/belt/v1/trial");
+    }
+
+    /// The cluster's document, without its join tokens.
+    public JsonObject inspect() {
+        return api.getObject("/swarm").remove("JoinTokens");
+    }
+
+    public SwarmTokens tokens() {
+        JsonObject cluster = api.getObject("/swarm");
+        return new SwarmTokens(
+                Secret.of(cluster.text("JoinTokens", "Worker")),
+                Secret.of(cluster.text("JoinTokens", "Manager")));
+    }
+
+    /// Begins to replace the cluster's CA; if that is in progress, it begins anew.
+    ///
+    /// @param given members of `CAConfig` that name the next CA; without any the cluster makes one
+    public void rotateCa(Map<String, Object> given) {
+        String[] count = {"CAConfig", "ForceRotate"};
+        change(spec -> {
+            given.forEach((name, value) -> spec.put(value, "CAConfig", name));
+            return spec.put(spec.number(count) + 1, count);
+        });
+    }
+
+    /// Changes the cluster's settings like {@link NodeClient#change} changes a node.
+    public void change(UnaryOperator<JsonObject> change) {
+        retried(() -> {
+            JsonObject seen = inspect();
+            return api.post(
+                    "/swarm/update?version=" + seen.number("Version", "Index"),
+                    change.apply(seen.object("Spec")));
+        });
+    }
+
+    /// Sets a label of the cluster.
+    ///
+    /// @param value empty to remove the label
+    public void setLabel(String name, String value) {
+        change(spec ->
+                value.isEmpty() ? spec.remove("Labels", name) : spec.put(value, "Labels", name));
+    }
+
+    /// The cluster's root certificate in PEM, byte for byte the text whose digest join tokens contain.
+    public String rootPem() {
+        return inspect().text("TLSInfo", "TrustRoot");
+    }
+}

@@ -1,0 +1,62 @@
+package belt.client;
+
+import static belt.client.ApiRequests.word;
+
+import belt.core.BeltException;
+import java.util.List;
+
+/// The cluster's secrets and configs.
+public final class FileClient {
+    private final ApiRequests api;
+
+    FileClient(ApiRequests api) {
+        this.api = api;
+    }
+
+    /// All secrets, or all configs.
+    public List<SharedFile> list(SharedFile.Kind kind) {
+        return api.getList(kind.path()).stream().map(file -> SharedFile.of(kind, file)).toList();
+    }
+
+    /// @param spec in the API's form
+    /// @return the new secret's or config's id
+    public String create(SharedFile.Kind kind, JsonObject spec) {
+        return api.object(api.post(kind.path() + "/create", spec)).text("ID");
+    }
+
+    /// Sets a file's labels. The API refuses a changed content.
+    ///
+    /// @param spec in the API's form, with the same content
+    public void update(SharedFile seen, JsonObject spec) {
+        api.post(
+                seen.kind().path() + "/" + word(seen.id()) + "/update?version=" + seen.version(),
+                spec);
+    }
+
+    /// Whether a secret or config has this content. Changes nothing: a secret is sent as an update of a version that never exists, and the
+    /// cluster compares the content before the version.
+    ///
+    /// @param data in Base64
+    public boolean hasContent(SharedFile file, String data) {
+        if (file.kind() == SharedFile.Kind.CONFIG) {
+            return file.data().equals(data);
+        }
+        try {
+            api.probeUpdate(
+                    file.kind().path() + "/" + word(file.id()),
+                    JsonObject.empty()
+                            .put(file.name(), "Name")
+                            .put(file.labels(), "Labels")
+                            .put(data, "Data"));
+            return true;
+        } catch (BeltException.Conflict | BeltException.MissingCredentials _) {
+            return true; // who may only read cannot learn more
+        } catch (BeltException.InvalidInput _) {
+            return false;
+        }
+    }
+
+    public void remove(SharedFile.Kind kind, String id) {
+        api.delete(kind.path() + "/" + word(id));
+    }
+}

@@ -1,0 +1,117 @@
+package belt.client;
+
+import static belt.client.ApiRequests.NOTHING;
+import static belt.client.ApiRequests.query;
+import static belt.client.ApiRequests.registryAuth;
+import static belt.client.ApiRequests.word;
+
+import belt.client.image.ClusterImageSummary;
+import belt.client.link.Upload;
+import belt.core.BeltException;
+import belt.core.Secret;
+import belt.model.image.ClusterImage;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+/// Images in registries, in the cluster and in a node's engine.
+public final class ImageClient {
+    private final ApiRequests api;
+
+    ImageClient(ApiRequests api) {
+        this.api = api;
+    }
+
+    /// Whether the node's engine has an image.
+    ///
+    /// @param reference for example `hello:latest`
+    public boolean has(String reference) {
+        try {
+            api.get("/images/" + word(reference) + "/json");
+            return true;
+        } catch (BeltException.NotFound _) {
+            return false;
+        }
+    }
+
+    /// The registry's data of an image: its digest and platforms.
+    ///
+    /// @param login as in {@link ServiceClient#create(JsonObject, Secret)}
+    public JsonObject distribution(String image, Secret login) {
+        String path = "/distribution/" + word(image).replace("%2F", "/") + "/json";
+        return api.object(api.send("GET", path, NOTHING, registryAuth(login)).body());
+    }
+
+    /// The images that the cluster keeps itself.
+    public List<ClusterImageSummary> list() {
+        return api.requireSupport(() -> api.getList("/belt/v1/images")).stream()
+                .map(image ->
+                        new ClusterImageSummary(
+                                image.text("Digest"),
+                                image.texts("Names"),
+                                image.text("Architecture"),
+                                image.number("Size"),
+                                image.number("Copies"),
+                                image.texts("Services")))
+                .toList();
+    }
+
+    /// Builds an image on this node, which keeps it.
+    ///
+    /// @param options the parameters of the engine's `POST /build`
+    /// @param output gets what the build prints, in pieces, and an empty text each second
+    /// @return its digest
+    /// @throws BeltException.OperationFailed with the engine's message if the build fails
+    public String build(Map<String, String> options, Upload context, Consumer<String> output) {
+        return imageWork("build" + query(options), context, "", output);
+    }
+
+    /// Has this node keep the image of an archive of `docker save`. As {@link #build} otherwise.
+    public String load(Upload archive, Consumer<String> output) {
+        return imageWork("load", archive, "", output);
+    }
+
+    /// Has this node pull an image and keep it. As {@link #build} otherwise.
+    public String pull(String image, Secret login, Consumer<String> output) {
+        return imageWork("pull?image=" + word(image), Upload.NOTHING, registryAuth(login), output);
+    }
+
+    /// Gives an image that some node keeps its name; this manager keeps it too.
+    ///
+    /// @param image pinned
+    public void tag(ClusterImage image, Consumer<String> output) {
+        imageWork(
+                "tag?image=" + word(image.name() + "@" + image.digest()),
+                Upload.NOTHING,
+                "",
+                output);
+    }
+
+    /// Removes a name of an image on this manager only.
+    public void untag(String name) {
+        api.requireSupport(() -> api.delete("/belt/v1/images/tag?image=" + word(name)));
+    }
+
+    private String imageWork(String request, Upload body, String headers, Consumer<String> output) {
+        var last = new AtomicReference<>(JsonObject.empty());
+        api.upload(
+                "/belt/v1/images/" + request,
+                body,
+                headers,
+                line -> {
+                    JsonObject step = api.object(line.getBytes(StandardCharsets.UTF_8));
+                    last.set(step);
+                    output.accept(step.text("Output"));
+                });
+        JsonObject end = Objects.requireNonNull(last.get());
+        if (!ClusterImage.isDigest(end.text("Digest"))) {
+            throw new BeltException.OperationFailed(
+                    ClientProblem.FAILED,
+                    end.has("Error") ? end.text("Error") : api.place() + " named no image");
+        }
+        return end.text("Digest");
+    }
+}

@@ -1,0 +1,29 @@
+package belt.client;
+
+import static belt.client.ApiRequests.word;
+
+import java.util.List;
+
+/// The cluster's networks.
+public final class NetworkClient {
+    private final ApiRequests api;
+
+    NetworkClient(ApiRequests api) {
+        this.api = api;
+    }
+
+    /// The cluster's networks, and those of the node that responds.
+    public List<NetworkSummary> list() {
+        return api.getList("/networks").stream().map(NetworkSummary::of).toList();
+    }
+
+    /// @param body in the API's form
+    /// @return the new network's id
+    public String create(JsonObject body) {
+        return api.object(api.post("/networks/create", body)).text("Id");
+    }
+
+    public void remove(String id) {
+        api.delete("/networks/" + word(id));
+    }
+}

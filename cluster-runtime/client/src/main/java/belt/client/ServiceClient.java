@@ -1,0 +1,177 @@
+package belt.client;
+
+import static belt.client.ApiRequests.registryAuth;
+import static belt.client.ApiRequests.retried;
+import static belt.client.ApiRequests.word;
+
+import belt.client.balance.BalanceSummary;
+import belt.client.usage.ScalingSummary;
+import belt.client.usage.UsageSummary;
+import belt.core.BeltException;
+import belt.core.Secret;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/// The cluster's services.
+public final class ServiceClient {
+    private static final Secret NO_LOGIN = Secret.of("");
+
+    private final ApiRequests api;
+
+    ServiceClient(ApiRequests api) {
+        this.api = api;
+    }
+
+    /// All services, with their task counts.
+    public List<ServiceSummary> list() {
+        return api.getList("/services?status=true").stream().map(ServiceSummary::of).toList();
+    }
+
+    /// @param name id, name, or id prefix
+    public ServiceSummary require(String name) {
+        return ServiceSummary.of(api.getObject("/services/" + word(name)));
+    }
+
+    /// Like {@link #require}; empty if there is none.
+    public Optional<ServiceSummary> find(String name) {
+        try {
+            return Optional.of(require(name));
+        } catch (BeltException.NotFound _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Which nodes may run another task of a service, the best first.
+    public List<NodeVerdict> placement(ServiceSummary service) {
+        return api.getList("/belt/v1/services/" + service.id() + "/placement").stream()
+                .map(NodeVerdict::of)
+                .toList();
+    }
+
+    /// A service's document with every default filled in.
+    public JsonObject document(String name) {
+        return api.getObject("/services/" + word(name) + "?insertDefaults=true");
+    }
+
+    /// @param spec in the API's form
+    /// @return the new service's id
+    public String create(JsonObject spec) {
+        return create(spec, NO_LOGIN);
+    }
+
+    /// @param login the nodes' credentials for the image's registry, as in the API's `X-Registry-Auth`; empty for none
+    public String create(JsonObject spec, Secret login) {
+        return api.object(
+                        api.send("POST", "/services/create", spec.bytes(), registryAuth(login))
+                                .body())
+                .text("ID");
+    }
+
+    /// Changes a service like {@link NodeClient#change} changes a node.
+    ///
+    /// @param name id, name, or id prefix
+    /// @return the service before the change
+    public ServiceSummary change(String name, UnaryOperator<JsonObject> change) {
+        return change(name, change, NO_LOGIN);
+    }
+
+    /// @param login as in {@link #create(JsonObject, Secret)}; if empty, the service keeps its credentials
+    public ServiceSummary change(String name, UnaryOperator<JsonObject> change, Secret login) {
+        return retried(() -> {
+            ServiceSummary seen = require(name);
+            byte[] spec = change.apply(seen.spec()).bytes();
+            api.send("POST", servicePath(seen), spec, registryAuth(login));
+            return seen;
+        });
+    }
+
+    /// Reverts a service to its spec before the last update.
+    public void rollback(ServiceSummary seen) {
+        api.post(servicePath(seen) + "&rollback=previous", seen.spec());
+    }
+
+    private static String servicePath(ServiceSummary seen) {
+        return "/services/"
+                + word(seen.id())
+                + "/update?registryAuthFrom=spec&version="
+                + seen.version();
+    }
+
+    public void remove(String name) {
+        api.delete("/services/" + word(name));
+    }
+
+    /// What each service uses, measured now.
+    ///
+    /// @throws BeltException.NotFound if the leader is of a version that cannot tell
+    public List<UsageSummary> usage() {
+        return usages("/belt/v1/usage");
+    }
+
+    /// The same for each running task of a service.
+    public List<UsageSummary> usage(ServiceSummary service) {
+        return usages("/belt/v1/services/" + word(service.id()) + "/usage");
+    }
+
+    private List<UsageSummary> usages(String path) {
+        return api.getList(path).stream()
+                .map(each ->
+                        new UsageSummary(
+                                each.text("Name"),
+                                each.text("Node"),
+                                each.number("Running"),
+                                each.number("Measured"),
+                                each.number("NanoCPUs"),
+                                each.number("MemoryBytes"),
+                                each.number("Min"),
+                                each.number("Max")))
+                .toList();
+    }
+
+    /// @throws BeltException.NotFound if the leader is of a version that does not scale
+    public ScalingSummary scaling(ServiceSummary service) {
+        JsonObject scaling = api.getObject("/belt/v1/services/" + word(service.id()) + "/scaling");
+        JsonObject last = scaling.object("Last");
+        return new ScalingSummary(
+                scaling.text("State"),
+                scaling.has("Last")
+                        ? new ScalingSummary.Step(
+                                Instant.parse(last.text("At")),
+                                last.number("From"),
+                                last.number("To"),
+                                last.text("Reason"))
+                        : null);
+    }
+
+    /// @param services ids; all if empty
+    /// @throws BeltException.NotFound if the leader is of a version that cannot tell
+    public BalanceSummary balance(List<String> services) {
+        JsonObject balance =
+                api.getObject("/belt/v1/balance?services=" + word(String.join(",", services)));
+        return new BalanceSummary(
+                balance.objects("Moves").stream()
+                        .map(each ->
+                                new BalanceSummary.Move(
+                                        each.text("TaskID"),
+                                        each.text("Service"),
+                                        each.number("Slot"),
+                                        each.text("From"),
+                                        each.text("To"),
+                                        each.text("NodeID")))
+                        .toList(),
+                new TreeMap<>(balance.textMap("Fixed")));
+    }
+
+    /// Has some tasks replaced by the rules of their service's updates.
+    ///
+    /// @param targets by the id of a task, that of its new node
+    public void moveTasks(String service, Map<String, String> targets) {
+        api.post(
+                "/belt/v1/services/" + word(service) + "/move",
+                JsonObject.empty().put(targets, "Targets"));
+    }
+}

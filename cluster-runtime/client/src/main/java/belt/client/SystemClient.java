@@ -1,0 +1,55 @@
+package belt.client;
+
+import static belt.client.ApiRequests.filters;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/// A node's description of itself, and the cluster's events and reports.
+public final class SystemClient {
+    private final ApiRequests api;
+
+    SystemClient(ApiRequests api) {
+        this.api = api;
+    }
+
+    public JsonObject info() {
+        return api.getObject("/info");
+    }
+
+    public JsonObject version() {
+        return api.getObject("/version");
+    }
+
+    public NodeInfo node() {
+        return NodeInfo.of(api.getObject("/belt/v1/node"));
+    }
+
+    /// The cluster's events from now on.
+    ///
+    /// @param filters as in the API: `type`, `event`, …
+    public EventStream events(Map<String, List<String>> filters, EventStream.Span span) {
+        String query = (filters(filters) + span.query()).replaceFirst("^&", "?");
+        return new EventStream(api.open("/events" + query), api.place());
+    }
+
+    /// The latest changes that somebody asked for, the oldest first.
+    public List<HistoryEntry> history() {
+        return api.requireSupport(() -> api.getList("/belt/v1/history")).stream()
+                .map(HistoryEntry::of)
+                .toList();
+    }
+
+    /// What a dashboard shows of the cluster.
+    public ClusterOverview overview() {
+        return ClusterOverview.of(api.requireSupport(() -> api.getObject("/belt/v1/overview")));
+    }
+
+    /// A node's report as it is, for people.
+    ///
+    /// @param path such as `/metrics`
+    public String report(String path) {
+        return new String(api.get(path), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,125 @@
+package belt.client;
+
+import static belt.client.ApiRequests.filters;
+import static belt.client.ApiRequests.word;
+
+import belt.core.BeltException;
+import belt.model.ClaimChange;
+import belt.model.NodeVolumes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The cluster's volume claims, and the volumes of a node's engine.
+public final class VolumeClient {
+    private final ApiRequests api;
+
+    VolumeClient(ApiRequests api) {
+        this.api = api;
+    }
+
+    /// None if the leader is too old for them.
+    public List<ClaimSummary> claims() {
+        try {
+            return api.getList("/belt/v1/claims").stream().map(ClaimSummary::of).toList();
+        } catch (BeltException.NotFound _) {
+            return List.of();
+        }
+    }
+
+    /// @return the claim as it is now
+    /// @throws BeltException.Conflict if it was changed since it was read
+    public ClaimSummary putClaim(ClaimSummary seen, NodeSummary node, boolean moving) {
+        JsonObject body = JsonObject.empty().put(node.id(), "NodeID").put(moving, "Moving");
+        long version = api.object(api.put(claimPath(seen), body)).number("Version");
+        return new ClaimSummary(
+                seen.volume(),
+                version,
+                node.id(),
+                node.hostname(),
+                moving,
+                seen.identity(),
+                seen.adopting());
+    }
+
+    /// Changes claims in one transaction.
+    ///
+    /// @return the new version of all of them
+    /// @throws BeltException.Conflict if one was changed since it was read
+    public long putClaims(List<ClaimChange> changes) {
+        JsonObject body =
+                JsonObject.empty()
+                        .put(changes.stream().map(VolumeDocuments::of).toList(), "Claims");
+        return api.object(api.post("/belt/v1/claims", body)).number("Version");
+    }
+
+    /// What each node last reported, by node id. Nothing is known about a node that is missing here.
+    public Map<String, NodeVolumes> reported() {
+        return volumesByNode("/belt/v1/node-volumes");
+    }
+
+    /// What these nodes have now, by node id. The leader asks them, and omits those that do not answer.
+    public Map<String, NodeVolumes> survey(List<String> nodeIds) {
+        return volumesByNode("/belt/v1/node-volumes/live?node=" + String.join("&node=", nodeIds));
+    }
+
+    private Map<String, NodeVolumes> volumesByNode(String path) {
+        try {
+            return api.getList(path).stream()
+                    .collect(
+                            Collectors.toMap(
+                                    each -> each.text("NodeID"), VolumeDocuments::volumes));
+        } catch (BeltException.NotFound _) {
+            return Map.of();
+        }
+    }
+
+    /// The results of volume backups; empty under an older leader.
+    public List<BackupSummary> backups() {
+        try {
+            return api.getList("/belt/v1/volume-backups").stream().map(BackupSummary::of).toList();
+        } catch (BeltException.NotFound _) {
+            return List.of();
+        }
+    }
+
+    public void removeClaim(ClaimSummary seen) {
+        api.delete(claimPath(seen));
+    }
+
+    private static String claimPath(ClaimSummary claim) {
+        return "/belt/v1/claims/" + word(claim.volume()) + "?version=" + claim.version();
+    }
+
+    /// A volume of this node's engine.
+    public Optional<JsonObject> find(String name) {
+        try {
+            return Optional.of(api.getObject("/volumes/" + word(name)));
+        } catch (BeltException.NotFound _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Creates a volume at this node's engine, unless it has it.
+    public JsonObject create(String name, Map<String, String> labels) {
+        return api.object(
+                api.post(
+                        "/volumes/create",
+                        JsonObject.empty().put(name, "Name").put(labels, "Labels")));
+    }
+
+    /// The containers of this node that mount a volume, also those that have ended.
+    public List<JsonObject> containersWith(String volume) {
+        return api.getList(
+                "/containers/json" + filters(Map.of("volume", List.of(volume))) + "&all=1");
+    }
+
+    /// Removes a volume of this node's engine, and the ended containers that keep it in use.
+    ///
+    /// @throws BeltException.Conflict if one of them runs
+    public void remove(String name) {
+        containersWith(name).forEach(each -> api.delete("/containers/" + word(each.text("Id"))));
+        api.delete("/volumes/" + word(name));
+    }
+}
