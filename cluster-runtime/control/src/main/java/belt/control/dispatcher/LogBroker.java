@@ -4,12 +4,12 @@ import belt.api.Message;
 import belt.model.NodeId;
 import belt.model.TaskId;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ public final class LogBroker {
     private static final class Subscription {
         final Sink sink;
         final Set<NodeId> open = ConcurrentHashMap.newKeySet();
-        final List<String> missing = new ArrayList<>();
+        final List<String> missing = new CopyOnWriteArrayList<>();
 
         Subscription(Sink sink) {
             this.sink = sink;
@@ -78,6 +78,12 @@ public final class LogBroker {
             return number;
         }
         subscriptions.put(number, subscription);
+        // A node that disconnected just now would otherwise leave the subscription open forever.
+        reachable.forEach((node, link) -> {
+            if (!link.equals(links.get(node))) {
+                finish(number, node, "node " + node + " went away");
+            }
+        });
         reachable.forEach((node, link) ->
                 link.send(
                         new Message.LogSubscribe(
@@ -106,6 +112,9 @@ public final class LogBroker {
     }
 
     void connected(NodeLink link) {
+        if (links.containsKey(link.nodeId())) {
+            disconnected(link.nodeId()); // the node dropped its subscriptions with the old session
+        }
         links.put(link.nodeId(), link);
     }
 
@@ -133,8 +142,7 @@ public final class LogBroker {
         if (!error.isEmpty()) {
             subscription.missing.add(error);
         }
-        if (subscription.open.isEmpty()) {
-            subscriptions.remove(number);
+        if (subscription.open.isEmpty() && subscriptions.remove(number) != null) {
             subscription.sink.end(subscription.missing);
         }
     }

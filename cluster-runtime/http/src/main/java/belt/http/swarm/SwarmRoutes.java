@@ -94,7 +94,7 @@ public final class SwarmRoutes {
         new NodesApi(gate, local).addTo(router);
         new ServicesApi(gate, new RandomName(new SecureRandom())).addTo(router);
         new TasksApi(gate).addTo(router);
-        new LogsApi(gate, logs).addTo(router);
+        new LogsApi(gate, logs, clock).addTo(router);
         new InfoApi(local, engine, own).addTo(router);
         var finder = new NetworkFinder(gate, local, engine);
         new EventsApi(local, engine, finder::clusterIds, events, clock).addTo(router);

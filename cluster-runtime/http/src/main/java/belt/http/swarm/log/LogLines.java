@@ -1,7 +1,7 @@
 package belt.http.swarm.log;
 
 import belt.model.NodeId;
-import belt.model.Task;
+import belt.model.ServiceId;
 import belt.model.TaskId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,15 +22,18 @@ import org.jspecify.annotations.Nullable;
 /// Chunks are accepted without waiting and buffered until the client reads them; too slow a client gets an error.
 final class LogLines implements LogSource.Sink {
     private static final int KEPT_BYTES = 16 << 20;
+    private static final int MAX_LINE_BYTES = 1 << 20;
     private static final int SYSTEM_ERROR = 3;
 
     private record Origin(TaskId task, int stream) {}
 
-    private final Map<TaskId, Task> tasks = new HashMap<>();
+    private record PartialLine(NodeId node, ByteArrayOutputStream bytes) {}
+
+    private final ServiceId service;
     private final boolean details;
     private final boolean timestamps;
     private final boolean raw;
-    private final Map<Origin, ByteArrayOutputStream> unfinished = new HashMap<>();
+    private final Map<Origin, PartialLine> unfinished = new HashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition arrived = lock.newCondition();
     private final Deque<byte[]> ready = new ArrayDeque<>();
@@ -38,8 +41,8 @@ final class LogLines implements LogSource.Sink {
     private boolean ended;
 
     /// @param raw whether the task has a terminal: then the output is not framed
-    LogLines(List<Task> tasks, boolean details, boolean timestamps, boolean raw) {
-        tasks.forEach(task -> this.tasks.put(task.id(), task));
+    LogLines(ServiceId service, boolean details, boolean timestamps, boolean raw) {
+        this.service = service;
         this.details = details;
         this.timestamps = timestamps;
         this.raw = raw;
@@ -69,9 +72,16 @@ final class LogLines implements LogSource.Sink {
             return;
         }
         ByteArrayOutputStream line =
-                unfinished.computeIfAbsent(origin, _ -> new ByteArrayOutputStream());
-        int from = 0;
-        for (int i = 0; i < data.length; i++) {
+                unfinished
+                        .computeIfAbsent(
+                                origin, _ -> new PartialLine(node, new ByteArrayOutputStream()))
+                        .bytes();
+        // The engine repeats the timestamp for each part of a long line.
+        int from =
+                timestamps && line.size() > 0
+                        ? LineTimestamp.find(data).map(LineTimestamp::length).orElse(0)
+                        : 0;
+        for (int i = from; i < data.length; i++) {
             if (data[i] == '\n') {
                 line.write(data, from, i + 1 - from);
                 from = i + 1;
@@ -80,6 +90,31 @@ final class LogLines implements LogSource.Sink {
             }
         }
         line.write(data, from, data.length - from);
+        if (line.size() == 0 || line.size() >= MAX_LINE_BYTES) {
+            flush(origin);
+        }
+    }
+
+    /// Sends the last line of a task that ended without a newline.
+    void flush(TaskId task) {
+        lock.lock();
+        try {
+            flush(new Origin(task, 1));
+            flush(new Origin(task, 2));
+            arrived.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void flush(Origin origin) {
+        PartialLine rest = unfinished.remove(origin);
+        if (rest != null && rest.bytes().size() > 0) {
+            keep(
+                    frame(
+                            origin.stream(),
+                            withDetails(origin.task(), rest.node(), rest.bytes().toByteArray())));
+        }
     }
 
     private void keep(byte[] bytes) {
@@ -89,33 +124,23 @@ final class LogLines implements LogSource.Sink {
 
     /// `2026-… node=…,service=…,task=… text`: the time stays first.
     private byte[] withDetails(TaskId id, NodeId node, byte[] line) {
-        Task task = tasks.get(id);
-        if (!details || task == null) {
+        if (!details) {
             return line;
         }
         String attributes =
                 pair("com.docker.swarm.node.id", node.value())
                         + ","
-                        + pair("com.docker.swarm.service.id", task.serviceId().value())
+                        + pair("com.docker.swarm.service.id", service.value())
                         + ","
                         + pair("com.docker.swarm.task.id", id.value())
                         + " ";
-        int head = timestamps ? timeLength(line) : 0;
+        int head = timestamps ? LineTimestamp.find(line).map(LineTimestamp::length).orElse(0) : 0;
         byte[] middle = attributes.getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(line.length + middle.length)
                 .put(line, 0, head)
                 .put(middle)
                 .put(line, head, line.length - head)
                 .array();
-    }
-
-    private static int timeLength(byte[] line) {
-        for (int i = 0; i < line.length; i++) {
-            if (line[i] == ' ') {
-                return i + 1;
-            }
-        }
-        return 0;
     }
 
     private static String pair(String name, String value) {
@@ -146,13 +171,7 @@ final class LogLines implements LogSource.Sink {
             return;
         }
         ended = true;
-        unfinished.forEach((origin, rest) -> {
-            Task task = tasks.get(origin.task());
-            NodeId node = task == null ? null : task.nodeId();
-            if (rest.size() > 0 && node != null) {
-                keep(frame(origin.stream(), withDetails(origin.task(), node, rest.toByteArray())));
-            }
-        });
+        List.copyOf(unfinished.keySet()).forEach(this::flush);
         if (!missing.isEmpty()) {
             String text =
                     "Error grabbing logs: rpc error: code = Unknown desc = warning: incomplete log"

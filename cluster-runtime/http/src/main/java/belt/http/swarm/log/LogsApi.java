@@ -12,26 +12,35 @@ import belt.http.swarm.node.LogTime;
 import belt.http.swarm.node.Lookup;
 import belt.model.NodeId;
 import belt.model.Service;
+import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskState;
+import belt.store.Store;
 import belt.store.View;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// `/services/{id}/logs` and `/tasks/{id}/logs`.
 public final class LogsApi {
     private static final ApiVersion MULTIPLEXED_TYPE_SINCE = new ApiVersion(1, 42);
 
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+
     private final LeaderGate gate;
     private final LogSource source;
+    private final InstantSource clock;
 
-    public LogsApi(LeaderGate gate, LogSource source) {
+    public LogsApi(LeaderGate gate, LogSource source, InstantSource clock) {
+        this.clock = clock;
         this.gate = gate;
         this.source = source;
     }
@@ -41,17 +50,21 @@ public final class LogsApi {
                 .on(Permission.READ, "GET", "/tasks/{id}/logs", gate.onLeader(this::ofTask));
     }
 
-    private record Selection(List<Task> tasks, boolean tty) {}
+    private record Selection(
+            ServiceId service, @Nullable TaskId onlyTask, List<Task> tasks, boolean tty) {}
 
     private void ofService(
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
             throws IOException, InterruptedException {
         copy(
                 exchange,
+                cluster.store(),
                 cluster.store()
                         .read(view -> {
                             Service service = Lookup.service(view, parts.getFirst());
                             return new Selection(
+                                    service.id(),
+                                    null,
                                     List.copyOf(view.tasksOf(service.id())),
                                     service.spec().task().container().tty());
                         }));
@@ -61,10 +74,12 @@ public final class LogsApi {
             throws IOException, InterruptedException {
         copy(
                 exchange,
+                cluster.store(),
                 cluster.store()
                         .read(view -> {
                             Task task = Lookup.task(view, parts.getFirst());
-                            return new Selection(List.of(task), tty(view, task));
+                            return new Selection(
+                                    task.serviceId(), task.id(), List.of(task), tty(view, task));
                         }));
     }
 
@@ -75,29 +90,71 @@ public final class LogsApi {
                 .orElse(false);
     }
 
-    private void copy(Exchange exchange, Selection selection)
+    private void copy(Exchange exchange, Store store, Selection selection)
             throws IOException, InterruptedException {
         Query query = exchange.query();
         LogSource.Request wanted = wanted(query);
+        // Docker sends terminal output without frames, so its lines cannot be attributed to tasks.
+        boolean raw = selection.tty() && !query.lenientFlag("framed");
+        var lines =
+                new LogLines(
+                        selection.service(),
+                        query.lenientFlag("details"),
+                        wanted.timestamps(),
+                        raw);
+        Thread reader = Thread.currentThread();
+        exchange.whenClientGone(reader::interrupt);
+        OutputStream out = exchange.stream(200, type(exchange, raw));
+        if (wanted.follow()) {
+            follow(
+                    new LogFollower(
+                            store,
+                            source,
+                            wanted,
+                            lines,
+                            selection.service(),
+                            selection.onlyTask(),
+                            clock.instant()),
+                    lines,
+                    out);
+        } else {
+            copyOnce(selection, wanted, lines, out);
+        }
+    }
+
+    private void follow(LogFollower follower, LogLines lines, OutputStream out)
+            throws IOException, InterruptedException {
+        Thread thread =
+                Thread.ofVirtual()
+                        .name("follow logs")
+                        .start(() -> {
+                            try {
+                                follower.run(gate::isLeading, RETRY_INTERVAL);
+                            } catch (InterruptedException _) {
+                                // the client has disconnected
+                            }
+                        });
+        try {
+            lines.copyTo(out);
+        } finally {
+            thread.interrupt();
+        }
+    }
+
+    private void copyOnce(
+            Selection selection, LogSource.Request wanted, LogLines lines, OutputStream out)
+            throws IOException, InterruptedException {
         Map<NodeId, List<TaskId>> byNode = new HashMap<>();
         List<String> missing = new ArrayList<>();
         for (Task task : selection.tasks()) {
             NodeId node = task.nodeId();
             if (node == null) {
                 missing.add("task " + task.id() + " has not been scheduled");
-            } else if (wanted.follow() || !task.state().before(TaskState.RUNNING)) {
+            } else if (!task.state().before(TaskState.STARTING)) {
                 byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(task.id());
             }
         }
-        LogLines lines =
-                new LogLines(
-                        selection.tasks(),
-                        query.lenientFlag("details"),
-                        wanted.timestamps(),
-                        selection.tty());
-        Thread reader = Thread.currentThread();
-        exchange.whenClientGone(reader::interrupt);
-        OutputStream out = exchange.stream(200, type(exchange, selection.tty()));
+
         long number = source.open(byNode, missing, wanted, lines);
         try {
             lines.copyTo(out);

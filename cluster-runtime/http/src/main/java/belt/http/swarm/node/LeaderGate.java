@@ -219,4 +219,9 @@ public final class LeaderGate {
                 "The swarm does not have a leader. It's possible that too few managers are online."
                         + " Make sure more than half of the managers are online.");
     }
+
+    /// Whether this node is the leader now. Long-running responses end when it no longer is.
+    public boolean isLeading() {
+        return node.standing() instanceof LocalNode.Standing.Leading;
+    }
 }

@@ -2,34 +2,18 @@ package belt.http.swarm.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.model.Meta;
 import belt.model.NodeId;
 import belt.model.ServiceId;
-import belt.model.Task;
 import belt.model.TaskId;
-import belt.model.TaskState;
-import belt.model.TaskStatus;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LogLinesTest {
     private static final NodeId NODE = new NodeId("n");
     private static final TaskId TASK_ID = new TaskId("t");
-    private static final Task TASK =
-            new Task(
-                    TASK_ID,
-                    1,
-                    Meta.NEW,
-                    new ServiceId("s"),
-                    1,
-                    1,
-                    NODE,
-                    TaskStatus.of(TaskState.RUNNING, Instant.EPOCH),
-                    TaskState.RUNNING,
-                    0);
+    private static final ServiceId SERVICE = new ServiceId("s");
 
     private static String copy(LogLines lines) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -43,7 +27,7 @@ class LogLinesTest {
 
     @Test
     void piecesBecomeOneFrameALine() throws Exception {
-        LogLines lines = new LogLines(List.of(TASK), false, false, false);
+        LogLines lines = new LogLines(SERVICE, false, false, false);
         chunk(lines, "a");
         chunk(lines, "b\nc\nrest");
         lines.end(List.of());
@@ -53,7 +37,7 @@ class LogLinesTest {
 
     @Test
     void detailsStandBetweenTimeAndText() throws Exception {
-        LogLines lines = new LogLines(List.of(TASK), true, true, false);
+        LogLines lines = new LogLines(SERVICE, true, true, false);
         chunk(lines, "2026-01-01T00:00:00.000000000Z hi\n");
         lines.end(List.of());
         assertThat(copy(lines).substring(8))
@@ -64,7 +48,7 @@ class LogLinesTest {
 
     @Test
     void whatIsMissingIsSaid() throws Exception {
-        LogLines lines = new LogLines(List.of(TASK), false, false, false);
+        LogLines lines = new LogLines(SERVICE, false, false, false);
         lines.end(List.of("node x is not available"));
         assertThat(copy(lines))
                 .startsWith("\3\0\0\0")
@@ -74,11 +58,21 @@ class LogLinesTest {
 
     @Test
     void aSlowReaderIsGivenUp() throws Exception {
-        LogLines lines = new LogLines(List.of(TASK), false, false, true);
+        LogLines lines = new LogLines(SERVICE, false, false, true);
         String megabyte = "x".repeat(1 << 20);
         for (int i = 0; i < 20; i++) {
             chunk(lines, megabyte);
         }
         assertThat(copy(lines)).hasSizeLessThan(17 << 20).contains("the reader is too slow");
+    }
+
+    @Test
+    void aLongLineHasOneTimestamp() throws Exception {
+        LogLines lines = new LogLines(SERVICE, false, true, false);
+        chunk(lines, "2026-01-01T00:00:00.000000000Z first,");
+        chunk(lines, "2026-01-01T00:00:00.000000000Z second\n");
+        lines.end(List.of());
+        assertThat(copy(lines).substring(8))
+                .isEqualTo("2026-01-01T00:00:00.000000000Z first,second\n");
     }
 }
