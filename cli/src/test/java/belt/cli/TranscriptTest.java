@@ -4,18 +4,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/// Every `*.script` below `src/test/resources/transcripts`.
+/// Every `*.script` below `src/test/resources/transcripts`. `-Dtranscripts=REGEX` selects some by their paths.
 class TranscriptTest {
     @TestFactory
     Stream<DynamicTest> transcripts() throws IOException {
         Path root = Path.of("src/test/resources/transcripts");
+        Pattern selected = Pattern.compile(System.getProperty("transcripts", ""));
         try (var files = Files.walk(root)) {
             return files
                     .filter(file -> file.toString().endsWith(".script"))
+                    .filter(file -> selected.matcher(file.toString()).find())
                     .sorted()
                     .toList()
                     .stream()

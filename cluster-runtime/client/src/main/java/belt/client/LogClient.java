@@ -4,10 +4,18 @@ import static belt.client.ApiRequests.query;
 import static belt.client.ApiRequests.word;
 
 import java.io.InputStream;
+import java.time.Instant;
 import java.util.LinkedHashMap;
+import org.jspecify.annotations.Nullable;
 
 /// The logs of services, tasks and a node's daemons.
 public final class LogClient {
+    /// The part of a log to read.
+    ///
+    /// @param tail the number of lines from the end of each task's log; negative for all
+    /// @param since null to start at the beginning
+    public record Query(long tail, boolean follow, @Nullable Instant since, boolean timestamps) {}
+
     private final ApiRequests api;
 
     LogClient(ApiRequests api) {
@@ -27,26 +35,35 @@ public final class LogClient {
     }
 
     /// The output of a service's tasks.
-    ///
-    /// @param tail the last lines of each task; negative for all
-    public LogStream service(String id, long tail, boolean follow) {
-        return logs("/services/" + word(id) + "/logs", tail, follow);
+    public LogStream service(String id, Query wanted) {
+        return logs("/services/" + word(id) + "/logs", wanted);
     }
 
     /// The output of a task.
     ///
     /// @param tail the last lines; negative for all
     public LogStream task(String id, long tail, boolean follow) {
-        return logs("/tasks/" + word(id) + "/logs", tail, follow);
+        return task(id, new Query(tail, follow, null, false));
     }
 
-    private LogStream logs(String path, long tail, boolean follow) {
+    public LogStream task(String id, Query wanted) {
+        return logs("/tasks/" + word(id) + "/logs", wanted);
+    }
+
+    private LogStream logs(String path, Query wanted) {
         var query = new LinkedHashMap<String, String>();
         query.put("details", "1");
         query.put("stdout", "1");
         query.put("stderr", "1");
-        query.put("follow", follow ? "1" : "0");
-        query.put("tail", tail < 0 ? "all" : Long.toString(tail));
-        return new LogStream(api.stream(path + query(query)), api.place());
+        query.put("follow", wanted.follow() ? "1" : "0");
+        query.put("tail", wanted.tail() < 0 ? "all" : Long.toString(wanted.tail()));
+        query.put("framed", "1");
+        if (wanted.timestamps()) {
+            query.put("timestamps", "1");
+        }
+        if (wanted.since() != null) {
+            query.put("since", wanted.since().toString());
+        }
+        return new LogStream(api.stream(path + query(query)), api.place(), wanted.timestamps());
     }
 }

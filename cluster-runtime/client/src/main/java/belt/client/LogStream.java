@@ -16,7 +16,7 @@ public final class LogStream implements AutoCloseable {
     /// A line.
     ///
     /// @param error whether it was printed to stderr
-    /// @param text without its line end
+    /// @param text without its line end; starts with its timestamp if timestamps were requested
     public record Line(boolean error, String taskId, String nodeId, String text) {}
 
     private static final int HEAD = 8;
@@ -25,9 +25,11 @@ public final class LogStream implements AutoCloseable {
 
     private final InputStream in;
     private final String place;
-    private boolean closed;
+    private final boolean timestamps;
+    private volatile boolean closed;
 
-    LogStream(InputStream in, String place) {
+    LogStream(InputStream in, String place, boolean timestamps) {
+        this.timestamps = timestamps;
         this.in = in;
         this.place = place;
     }
@@ -76,7 +78,9 @@ public final class LogStream implements AutoCloseable {
         }
     }
 
-    private static Line line(boolean error, String text) {
+    private Line line(boolean error, String frame) {
+        String timestamp = timestamps ? frame.substring(0, frame.indexOf(' ') + 1) : "";
+        String text = frame.substring(timestamp.length());
         String line = text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
         int space = line.indexOf(' ');
         Map<String, String> details = details(space < 0 ? line : line.substring(0, space));
@@ -85,7 +89,7 @@ public final class LogStream implements AutoCloseable {
                 error,
                 details.getOrDefault(PREFIX + "task.id", ""),
                 details.getOrDefault(PREFIX + "node.id", ""),
-                words);
+                timestamp + words);
     }
 
     private static Map<String, String> details(String text) {

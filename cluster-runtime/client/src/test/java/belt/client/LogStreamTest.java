@@ -45,7 +45,8 @@ class LogStreamTest {
         String all = chunked ? CHUNKED + chunk(HELLO) + "0\r\n\r\n" : OPEN + HELLO;
         try (ScriptedNode node = node(Answer.last(all));
                 ClusterClient client = node.client();
-                LogStream log = client.logs().service("s1", -1, false)) {
+                LogStream log =
+                        client.logs().service("s1", new LogClient.Query(-1, false, null, false))) {
             assertThat(log.next()).contains(hello());
             assertThat(log.next()).isEmpty();
         }
@@ -61,7 +62,7 @@ class LogStreamTest {
             assertThat(log.next()).contains(hello());
             assertThat(node.requests())
                     .containsExactly(
-                            "GET /tasks/t1/logs?details=1&stdout=1&stderr=1&follow=1&tail=10");
+                            "GET /tasks/t1/logs?details=1&stdout=1&stderr=1&follow=1&tail=10&framed=1");
         }
     }
 
@@ -72,7 +73,8 @@ class LogStreamTest {
         String half = CHUNKED + chunk(HELLO + HELLO.substring(0, more));
         try (ScriptedNode node = node(Answer.last(half));
                 ClusterClient client = node.client();
-                LogStream log = client.logs().service("s1", -1, true)) {
+                LogStream log =
+                        client.logs().service("s1", new LogClient.Query(-1, true, null, false))) {
             assertThat(log.next()).contains(hello());
             assertThatThrownBy(log::next)
                     .isInstanceOf(BeltException.Unreachable.class)
@@ -86,7 +88,8 @@ class LogStreamTest {
     void showsNoHalfLines(int more) throws Exception {
         try (ScriptedNode node = node(Answer.last(OPEN + HELLO + HELLO.substring(0, more)));
                 ClusterClient client = node.client();
-                LogStream log = client.logs().service("s1", -1, true)) {
+                LogStream log =
+                        client.logs().service("s1", new LogClient.Query(-1, true, null, false))) {
             assertThat(log.next()).contains(hello());
             assertThatThrownBy(log::next).isInstanceOf(BeltException.Unreachable.class);
         }
@@ -97,7 +100,8 @@ class LogStreamTest {
         String failure = frame(3, "warning: incomplete log stream: node n2 is not available");
         try (ScriptedNode node = node(Answer.last(CHUNKED + chunk(HELLO) + chunk(failure)));
                 ClusterClient client = node.client();
-                LogStream log = client.logs().service("s1", -1, false)) {
+                LogStream log =
+                        client.logs().service("s1", new LogClient.Query(-1, false, null, false))) {
             assertThat(log.next()).contains(hello());
             assertThatThrownBy(log::next)
                     .isInstanceOf(BeltException.OperationFailed.class)
@@ -110,7 +114,7 @@ class LogStreamTest {
         try (ScriptedNode node =
                         node(new Answer(CHUNKED + chunk(HELLO), ScriptedNode.Then.SILENCE));
                 ClusterClient client = node.client()) {
-            LogStream log = client.logs().service("s1", -1, true);
+            LogStream log = client.logs().service("s1", new LogClient.Query(-1, true, null, false));
             assertThat(log.next()).contains(hello());
             var next = new CompletableFuture<Optional<LogStream.Line>>();
             Thread reader = Thread.ofVirtual().start(() -> next.complete(log.next()));

@@ -5,19 +5,18 @@ import belt.cli.command.Command;
 import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
+import belt.cli.command.TimeOption;
 import belt.cli.output.CellText;
 import belt.cli.output.View;
 import belt.client.EventStream;
 import belt.client.EventStream.Event;
 import belt.core.BeltException;
 import belt.core.Deadline;
-import belt.core.Durations;
 import belt.model.group.GroupLabels;
 import belt.operations.access.api.Apis;
 import belt.operations.diagnosis.dashboard.EventFeed;
 import belt.operations.diagnosis.dashboard.EventText;
 import belt.operations.workspace.invocation.RequestProblem;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -27,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// `belt events`.
 final class Events implements Command {
@@ -64,7 +62,9 @@ final class Events implements Command {
     @Override
     public int run(Call call) throws InterruptedException {
         Instant now = call.io().clock().instant();
-        var span = new EventStream.Span(time(call, since, now), time(call, until, now));
+        var span =
+                new EventStream.Span(
+                        TimeOption.find(call, since, now), TimeOption.find(call, until, now));
         Apis apis = Apis.watching(call.invocation(), call.cluster());
         var feed = new EventFeed(apis);
         Consumer<Event> print = printer(call).andThen(_ -> call.io().out().flush());
@@ -149,26 +149,5 @@ final class Events implements Command {
                         .column("NAME", Event::name)
                         .column("WHAT", EventText::of);
         return call.out().stream(view, event -> event.document().members());
-    }
-
-    private static @Nullable Instant time(Call call, Opt<String> option, Instant now) {
-        String text = call.find(option).orElse(null);
-        if (text == null) {
-            return null;
-        }
-        try {
-            if (text.matches("[1-9]\\d{0,11}")) {
-                return Instant.ofEpochSecond(Long.parseLong(text));
-            }
-            return text.contains("T") ? Instant.parse(text) : now.minus(Durations.parse(text));
-        } catch (DateTimeException | BeltException.InvalidInput e) {
-            throw new BeltException.InvalidInput(
-                    RequestProblem.BAD_VALUE,
-                    option.longName()
-                            + ": '"
-                            + text
-                            + "' is no time such as 10m, 2026-05-04T10:00:00Z or 1777888800",
-                    e);
-        }
     }
 }

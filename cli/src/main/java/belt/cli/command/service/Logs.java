@@ -6,27 +6,21 @@ import belt.cli.command.Exit;
 import belt.cli.command.Opt;
 import belt.cli.command.Spec;
 import belt.client.ClusterClient;
-import belt.client.LogStream;
-import belt.client.NodeSummary;
+import belt.client.LogClient;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.operations.applications.service.TaskName;
+import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.state.StateProblem;
-import java.io.PrintStream;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 
 /// `belt logs`, and `belt service logs` as docker has it.
 final class Logs implements Command {
     private final String name;
-    private final Opt<Boolean> follow =
-            Opt.flag("-f, --follow").help("continue with what is printed next");
-    private final Opt<String> tail =
-            Opt.text("--tail", "N").orElse("all").help("only the last lines of each task");
-    private final Opt<Boolean> raw = Opt.flag("--raw").help("without the task's name in front");
+    private final LogOptions options = new LogOptions();
     private final Opt<String> unit =
             Opt.text("--unit", "UNIT").help("the node's own log instead: beltd or engine");
     private final Opt<Boolean> beltd = Opt.flag("--beltd").help("the same as --unit beltd");
@@ -39,47 +33,53 @@ final class Logs implements Command {
     @Override
     public Spec spec() {
         return Spec.of(Spec.Group.SERVICES, name, "Show what tasks print, or a node's own log")
-                .arguments("TASK|SERVICE|NODE")
-                .options(follow, tail, raw, unit, beltd)
+                .arguments("TASK|SERVICE|STACK|NODE")
+                .options(options.all())
+                .options(unit, beltd)
                 .example("belt " + name + " web", "all tasks of a service")
                 .example("belt " + name + " -f --tail 10 web", "the last lines, and what follows")
+                .example(
+                        "belt " + name + " -t --since 10m shop",
+                        "recent lines of all services of a stack")
                 .example("belt " + name + " --unit beltd node2", "the daemon's log of a node")
                 .unrecorded();
     }
 
     @Override
     public int run(Call call) throws InterruptedException {
-        long lines = lines(call.get(tail));
+        LogClient.Query query = options.query(call);
         Optional<String> own = call.has(beltd) ? Optional.of("beltd") : call.find(unit);
         if (own.isPresent()) {
-            return new UnitLog(call, own.get(), lines, call.has(follow)).print(call.argument(0));
+            if (query.since() != null) {
+                throw new BeltException.InvalidInput(
+                        RequestProblem.BAD_VALUE, "--since cannot be used with --unit; use --tail");
+            }
+            return new UnitLog(call, own.get(), query.tail(), query.follow())
+                    .print(call.argument(0));
         }
         ClusterClient client = call.apis().manager().client();
-        var names = new Names(client);
-        try (LogStream log = open(client, call.argument(0), lines, call.has(follow))) {
-            for (var line = log.next(); line.isPresent(); line = log.next()) {
-                PrintStream to = line.get().error() ? call.io().err() : call.io().out();
-                String prefix = call.has(raw) ? "" : names.of(line.get()) + "    | ";
-                to.println(prefix + line.get().text());
-                to.flush();
-            }
+        LogPrinter printer = options.printer(call, client);
+        String target = call.argument(0);
+        Optional<ServiceSummary> service = client.services().find(target);
+        if (service.isPresent()) {
+            printer.printService(service.get().id());
+        } else if (!servicesOf(client, target).isEmpty()) {
+            printer.printServices(() -> servicesOf(client, target));
+        } else {
+            printer.printTask(requireTask(client, target).id());
         }
         return Exit.DONE;
     }
 
-    private static long lines(String text) {
-        return text.equals("all") ? -1 : Numbers.count(text);
+    private static List<ServiceSummary> servicesOf(ClusterClient client, String stack) {
+        return client.services().list().stream()
+                .filter(each -> stack.equals(each.labels().get("com.docker.stack.namespace")))
+                .toList();
     }
 
-    private static LogStream open(ClusterClient client, String name, long lines, boolean follow) {
-        Optional<ServiceSummary> service = client.services().find(name);
-        if (service.isPresent()) {
-            return client.logs().service(service.get().id(), lines, follow);
-        }
+    private static TaskSummary requireTask(ClusterClient client, String name) {
         try {
-            TaskSummary task =
-                    findInSlot(client, name).orElseGet(() -> client.tasks().require(name));
-            return client.logs().task(task.id(), lines, follow);
+            return findInSlot(client, name).orElseGet(() -> client.tasks().require(name));
         } catch (BeltException.NotFound e) {
             var problem =
                     new BeltException.NotFound(
@@ -98,36 +98,5 @@ final class Logs implements Command {
                                 .flatMap(service -> slot.tasks(client, service).stream()))
                 .filter(task -> !task.nodeId().isEmpty() && !task.desired().equals("ready"))
                 .max(Comparator.comparing(TaskSummary::createdAt));
-    }
-
-    /// `web.1.k2j5q0x8y1ab@node1`, looked up once a task.
-    private static final class Names {
-        private final ClusterClient client;
-        private final Map<String, String> known = new HashMap<>();
-
-        Names(ClusterClient client) {
-            this.client = client;
-        }
-
-        String of(LogStream.Line line) {
-            return known.computeIfAbsent(line.taskId(), this::name);
-        }
-
-        private String name(String taskId) {
-            try {
-                TaskSummary task = client.tasks().require(taskId);
-                ServiceSummary service = client.services().require(task.serviceId());
-                NodeSummary node = client.nodes().require(task.nodeId());
-                return service.name()
-                        + "."
-                        + TaskName.slotOf(task)
-                        + "."
-                        + TaskTable.id(taskId, false)
-                        + "@"
-                        + node.hostname();
-            } catch (BeltException.NotFound _) {
-                return TaskTable.id(taskId, false); // removed meanwhile: its output still counts
-            }
-        }
     }
 }

@@ -1,0 +1,39 @@
+package belt.cli.command.service;
+
+import belt.cli.command.Call;
+import belt.cli.command.Opt;
+import belt.cli.command.TimeOption;
+import belt.client.ClusterClient;
+import belt.client.LogClient;
+
+/// The options that all commands for task logs share.
+public final class LogOptions {
+    private final Opt<Boolean> follow =
+            Opt.flag("-f, --follow").help("follow the output, including that of new tasks");
+    private final Opt<String> tail =
+            Opt.text("--tail", "N").orElse("all").help("only the last lines of each task");
+    private final Opt<String> since =
+            Opt.text("--since", "TIME")
+                    .help("only lines since a timestamp, or a duration such as 10m");
+    private final Opt<Boolean> timestamps =
+            Opt.flag("-t, --timestamps").help("show the time of each line");
+    private final Opt<Boolean> raw = Opt.flag("--raw").help("without the task's name in front");
+
+    public Opt<?>[] all() {
+        return new Opt<?>[] {follow, tail, since, timestamps, raw};
+    }
+
+    public LogClient.Query query(Call call) {
+        String lines = call.get(tail);
+        return new LogClient.Query(
+                lines.equals("all") ? -1 : Numbers.count(lines),
+                call.has(follow),
+                TimeOption.find(call, since, call.io().clock().instant()),
+                call.has(timestamps));
+    }
+
+    public LogPrinter printer(Call call, ClusterClient client) {
+        return new LogPrinter(
+                client, query(call), !call.has(raw), call.io().out(), call.io().err());
+    }
+}

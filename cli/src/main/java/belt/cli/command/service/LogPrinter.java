@@ -1,0 +1,137 @@
+package belt.cli.command.service;
+
+import belt.client.ClusterClient;
+import belt.client.LogClient;
+import belt.client.LogStream;
+import belt.client.NodeSummary;
+import belt.client.ServiceSummary;
+import belt.client.TaskSummary;
+import belt.core.BeltException;
+import belt.operations.applications.service.TaskName;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/// Prints the logs of a task or of several services, each line with the name of its task.
+public final class LogPrinter {
+    private static final Duration LIST_INTERVAL = Duration.ofSeconds(2);
+
+    private final ClusterClient client;
+    private final LogClient.Query query;
+    private final boolean prefixed;
+    private final PrintStream out;
+    private final PrintStream err;
+    private final Map<String, String> taskNames = new ConcurrentHashMap<>();
+
+    public LogPrinter(
+            ClusterClient client,
+            LogClient.Query query,
+            boolean prefixed,
+            PrintStream out,
+            PrintStream err) {
+        this.client = client;
+        this.query = query;
+        this.prefixed = prefixed;
+        this.out = out;
+        this.err = err;
+    }
+
+    public void printTask(String id) {
+        print(client.logs().task(id, query));
+    }
+
+    public void printService(String id) {
+        print(client.logs().service(id, query));
+    }
+
+    /// @param services called repeatedly while following, so that new services appear too
+    public void printServices(Supplier<List<ServiceSummary>> services) throws InterruptedException {
+        if (query.follow()) {
+            follow(services);
+            return;
+        }
+        BeltException.OperationFailed incomplete = null;
+        for (ServiceSummary service : services.get()) {
+            try {
+                printService(service.id());
+            } catch (BeltException.OperationFailed e) {
+                incomplete = e; // an unavailable node must not hide the logs of other services
+            }
+        }
+        if (incomplete != null) {
+            throw incomplete;
+        }
+    }
+
+    private void follow(Supplier<List<ServiceSummary>> services) throws InterruptedException {
+        var streams = new HashMap<String, LogStream>();
+        var readers = new ExecutorCompletionService<Boolean>(Thread::startVirtualThread);
+        try {
+            int ended = 0;
+            do {
+                for (ServiceSummary service : services.get()) {
+                    if (!streams.containsKey(service.id())) {
+                        LogStream log = client.logs().service(service.id(), query);
+                        streams.put(service.id(), log);
+                        var _ = readers.submit(() -> print(log), true);
+                    }
+                }
+                Future<Boolean> reader =
+                        readers.poll(LIST_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                if (reader != null) {
+                    reader.get();
+                    ended++;
+                }
+            } while (ended < streams.size() && !out.checkError());
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause
+                    ? cause
+                    : new IllegalStateException(e);
+        } finally {
+            streams.values().forEach(LogStream::close);
+        }
+    }
+
+    private void print(LogStream log) {
+        try (log) {
+            for (var line = log.next(); line.isPresent(); line = log.next()) {
+                PrintStream to = line.get().error() ? err : out;
+                String prefix =
+                        prefixed
+                                ? taskNames.computeIfAbsent(line.get().taskId(), this::name)
+                                        + "    | "
+                                : "";
+                to.println(prefix + line.get().text());
+                if (to.checkError()) {
+                    return; // the reader of a pipe has exited
+                }
+            }
+        }
+    }
+
+    /// For example `web.1.k2j5q0x8y1ab@node1`.
+    private String name(String taskId) {
+        try {
+            TaskSummary task = client.tasks().require(taskId);
+            ServiceSummary service = client.services().require(task.serviceId());
+            NodeSummary node = client.nodes().require(task.nodeId());
+            return service.name()
+                    + "."
+                    + TaskName.slotOf(task)
+                    + "."
+                    + TaskTable.id(taskId, false)
+                    + "@"
+                    + node.hostname();
+        } catch (BeltException.NotFound _) {
+            return TaskTable.id(taskId, false); // removed meanwhile: its output still counts
+        }
+    }
+}
