@@ -263,7 +263,7 @@ final class Create implements Command {
                         var creations =
                                 new CreationOperations(
                                         clusterContext, progress, finishes::firstBoot);
-                        List<Creation> earlier = creations.finishFor(machineOrder.request());
+                        List<Creation> earlier = creations.finishFor(machineOrder);
                         try (MachineProvider provider =
                                 clusterContext.open(
                                         type.name(), machineOrder.options(), progress)) {

@@ -97,6 +97,11 @@ public final class Creation implements StageLog {
         return List.copyOf(record.items().values());
     }
 
+    /// The names of the machines that are still wanted, also before they are planned.
+    public synchronized List<String> names() {
+        return planned() ? List.copyOf(record.items().keySet()) : request().names();
+    }
+
     public synchronized Optional<Item> find(String name) {
         return Optional.ofNullable(record.items().get(name));
     }

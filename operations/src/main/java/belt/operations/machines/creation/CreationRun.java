@@ -67,6 +67,15 @@ public final class CreationRun {
         }
     }
 
+    /// Records which machines the provider has, and waits until they are active. Buys nothing.
+    public void settle() throws InterruptedException {
+        try {
+            listingPoller.settle();
+        } finally {
+            context.ledger().flush();
+        }
+    }
+
     private void rounds() throws InterruptedException {
         creation.items().stream()
                 .filter(Item::unmade)

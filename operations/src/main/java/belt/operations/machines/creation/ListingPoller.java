@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Polls the provider, with one listing at a time for all machines, and records the result.
 final class ListingPoller {
@@ -78,6 +79,51 @@ final class ListingPoller {
         }
     }
 
+    /// Finds out which machines were bought, and waits until they are active. No call is repeated,
+    /// because a call that never reached the provider would buy its machines now.
+    void settle() throws InterruptedException {
+        boolean instant = context.provider().type().can(Capability.INSTANT_LIST);
+        ListingMatch seen = ListingMatch.take(context, creation);
+        while (!instant && !isConclusive(seen)) {
+            context.stop().check();
+            context.pause("the provider to list the machines of an unfinished order");
+            seen = ListingMatch.take(context, creation);
+        }
+        note(seen);
+        for (Item item : creation.items()) {
+            Machine machine = seen.machines().get(item.name());
+            // a provider on this host makes progress only during a call
+            boolean stalled = item.unmade() || instant && !item.stage().isAtLeast(Stage.ADDRESSED);
+            if (machine != null && stalled) {
+                BeltException problem =
+                        Removal.remove(context, creation, List.of(machine)).get(item.name());
+                if (problem != null) {
+                    throw problem;
+                }
+            }
+            if ((machine == null || stalled) && item.stage() != Stage.PLANNED) {
+                creation.write(CreationLine.VANISHED, item.name(), Map.of("id", item.id()));
+            }
+        }
+        creation.unanswered()
+                .forEach(call -> creation.request(CreationLine.ANSWERED, call, Map.of()));
+        while (creation.items().stream().anyMatch(ListingPoller::isStarting)) {
+            awaitActive(ListingPoller::isStarting);
+        }
+    }
+
+    private static boolean isStarting(Item item) {
+        return item.isThere() && !item.stage().isAtLeast(Stage.ADDRESSED);
+    }
+
+    /// Whether a machine that this listing lacks does not exist.
+    private boolean isConclusive(ListingMatch seen) {
+        return context.settledSince(creation.asked()) && context.settledSince(creation.doubtful())
+                || creation.items().stream()
+                        .filter(item -> item.stage() != Stage.PLANNED && !item.unmade())
+                        .allMatch(item -> seen.machines().containsKey(item.name()));
+    }
+
     private boolean isComplete(Batch call) {
         return call.names().stream()
                 .allMatch(name ->
@@ -88,6 +134,10 @@ final class ListingPoller {
     ///
     /// @return false if an existing machine has vanished
     boolean awaitActive() throws InterruptedException {
+        return awaitActive(_ -> true);
+    }
+
+    private boolean awaitActive(Predicate<Item> awaited) throws InterruptedException {
         Instant deadline = context.now().plus(context.timeout());
         while (true) {
             context.stop().check();
@@ -98,6 +148,7 @@ final class ListingPoller {
             }
             List<Item> waiting =
                     creation.items().stream()
+                            .filter(awaited)
                             .filter(item ->
                                     !item.stage().isAtLeast(Stage.ADDRESSED) && !item.unmade())
                             .toList();

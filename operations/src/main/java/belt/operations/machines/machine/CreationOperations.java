@@ -14,6 +14,7 @@ import belt.operations.machines.creation.Finish;
 import belt.operations.machines.creation.FirstBoot;
 import belt.operations.machines.creation.FreeNames;
 import belt.operations.machines.creation.HostKeyBoot;
+import belt.operations.machines.creation.Item;
 import belt.operations.machines.creation.Rollback;
 import belt.operations.machines.creation.Stage;
 import belt.operations.machines.creation.StageLog;
@@ -29,9 +30,9 @@ import belt.operations.workspace.state.ClusterState;
 import belt.operations.workspace.state.Journal;
 import belt.provider.Capability;
 import belt.provider.CreatePlan;
-import belt.provider.CreateRequest;
 import belt.provider.Machine;
 import belt.provider.MachineProvider;
+import belt.provider.MachineState;
 import belt.provider.ProviderType;
 import belt.provider.Selection;
 import java.nio.file.Files;
@@ -170,26 +171,94 @@ public final class CreationOperations {
                 earlier);
     }
 
-    /// Resumes open creations that have some of these names, until all of their machines exist.
+    /// Deals with unfinished creations that share names with a new order. One is resumed only if it
+    /// would buy nothing but what the order asks for. Otherwise the shared names are cancelled in it.
     ///
     /// @return those that stay open, since their machines may not be nodes yet
-    public List<Creation> finishFor(CreateRequest request) throws InterruptedException {
-        var resumed = new ArrayList<Creation>();
-        Set<String> names = Set.copyOf(request.names());
+    public List<Creation> finishFor(MachineOrder order) throws InterruptedException {
+        var unfinished = new ArrayList<Creation>();
+        Set<String> names = Set.copyOf(order.request().names());
         for (Creation creation : open()) {
-            boolean same = creation.request().names().stream().anyMatch(names::contains);
-            if (same && !creation.items().isEmpty() || same && !creation.planned()) {
+            if (creation.names().stream().noneMatch(names::contains)) {
+                continue;
+            }
+            if (hasSameSettings(creation, order) && lacksOnly(creation, names)) {
                 progress.note("continuing the create " + creation.operation() + " first");
-                Made made = resume(creation);
-                OutcomeSummary.require(made.outcomes(), "were not made");
-                if (BareFinish.WORD.equals(creation.beginning().get(Finish.KEY))) {
-                    made.endIfAllAre(Stage.ADDRESSED);
-                } else {
-                    resumed.add(creation);
-                }
+                OutcomeSummary.require(resume(creation).outcomes(), "were not made");
+                endIfBare(creation);
+            } else {
+                cancel(creation, names);
+            }
+            if (creation.planned() && !creation.ended() && !isBare(creation)) {
+                unfinished.add(creation);
             }
         }
-        return resumed;
+        return unfinished;
+    }
+
+    /// Whether a creation and an order ask for the same kind of machine, whatever their names.
+    public static boolean hasSameSettings(Creation creation, MachineOrder order) {
+        Map<String, String> earlier = options(creation);
+        var current = new LinkedHashMap<>(order.options());
+        // added only to the first order in a region
+        earlier.remove(OperatorAddress.OPTION);
+        current.remove(OperatorAddress.OPTION);
+        return order.provider().equals(creation.beginning().get("provider"))
+                && order.request().spec().equals(creation.request().spec())
+                && order.request().regions().equals(creation.request().regions())
+                && current.equals(earlier);
+    }
+
+    private boolean lacksOnly(Creation creation, Set<String> names) throws InterruptedException {
+        var others = new HashSet<>(creation.names());
+        others.removeAll(names);
+        if (!others.isEmpty()) {
+            try (MachineProvider provider = open(creation)) {
+                provider.list(Selection.cluster()).stream()
+                        .filter(machine -> machine.state() != MachineState.FAILED)
+                        .forEach(machine -> others.remove(machine.name()));
+            }
+        }
+        return others.isEmpty();
+    }
+
+    /// Takes machines out of an unfinished creation, unless it has already bought them.
+    ///
+    /// @return the names of those that it has bought; they are kept
+    public List<String> cancel(Creation creation, Collection<String> names)
+            throws InterruptedException {
+        if (!creation.planned()) {
+            if (names.containsAll(creation.names())) {
+                creation.end("given-up");
+            }
+            return List.of();
+        }
+        // an order that was refused outright needs no credentials of its provider
+        if (creation.items().stream().anyMatch(item -> item.stage() != Stage.PLANNED)) {
+            try (MachineProvider provider = open(creation)) {
+                new CreationRun(context(provider), creation).settle();
+            }
+        }
+        List<String> bought =
+                names.stream()
+                        .filter(name -> creation.find(name).filter(Item::isThere).isPresent())
+                        .toList();
+        creation.giveUp(names.stream().filter(name -> !bought.contains(name)).toList());
+        endIfBare(creation);
+        return bought;
+    }
+
+    private static boolean isBare(Creation creation) {
+        return BareFinish.WORD.equals(creation.beginning().get(Finish.KEY));
+    }
+
+    private static void endIfBare(Creation creation) {
+        if (isBare(creation)
+                && !creation.ended()
+                && creation.items().stream()
+                        .allMatch(item -> item.stage().isAtLeast(Stage.ADDRESSED))) {
+            creation.end("done");
+        }
     }
 
     /// Lets the provider correct those machines of an order on which nothing was installed: earlier creations did not get so
@@ -271,7 +340,7 @@ public final class CreationOperations {
         }
     }
 
-    private MachineProvider open(Creation creation) {
+    private static Map<String, String> options(Creation creation) {
         var options = new LinkedHashMap<String, String>();
         creation.beginning()
                 .forEach((key, value) -> {
@@ -279,9 +348,13 @@ public final class CreationOperations {
                         options.put(key.substring(OPTION.length()), value);
                     }
                 });
+        return options;
+    }
+
+    private MachineProvider open(Creation creation) {
         String name =
                 creation.beginning().getOrDefault("provider", clusterContext.config().driver());
-        return clusterContext.open(name, options, progress);
+        return clusterContext.open(name, options(creation), progress);
     }
 
     /// Refuses creations whose machines join by themselves: their user data still has placeholders.

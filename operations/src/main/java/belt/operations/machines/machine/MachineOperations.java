@@ -96,7 +96,7 @@ public final class MachineOperations {
         if (Providers.require(provider, clusterContext.environment()).can(Capability.TAGS)) {
             clusterContext.keepReach(provider, spec.options()); // others keep records of their own
         }
-        List<Creation> earlier = creations.finishFor(machineOrder.request());
+        List<Creation> earlier = creations.finishFor(machineOrder);
         try (MachineProvider open =
                 clusterContext.open(provider, machineOrder.options(), progress)) {
             CreationOperations.Made made =
