@@ -16,10 +16,17 @@ import belt.agent.task.TaskTable;
 import belt.agent.timer.Timer;
 import belt.agent.volume.ClaimSync;
 import belt.agent.volume.LocalVolumes;
+import belt.api.CertificateMessage;
+import belt.api.LogMessage;
 import belt.api.Message;
-import belt.api.Message.Assignments;
-import belt.api.Message.ManagerAddress;
+import belt.api.NetworkMessage;
 import belt.api.Protocol;
+import belt.api.RoleMessage;
+import belt.api.SessionMessage;
+import belt.api.SessionMessage.ManagerAddress;
+import belt.api.TaskMessage;
+import belt.api.TaskMessage.Assignments;
+import belt.api.VolumeMessage;
 import belt.model.NodeDescription;
 import belt.model.TaskId;
 import belt.model.TaskState;
@@ -122,7 +129,7 @@ public final class Agent implements AutoCloseable {
         session.start();
     }
 
-    /// Sends a message on behalf of the daemon, for example {@link Message.RenewRequest}.
+    /// Sends a message on behalf of the daemon, for example {@link CertificateMessage.RenewRequest}.
     ///
     /// @return whether a session is open
     public boolean send(Message message) {
@@ -191,8 +198,8 @@ public final class Agent implements AutoCloseable {
 
     private final class Host implements SessionHost {
         @Override
-        public Message.Hello hello() {
-            return new Message.Hello(
+        public SessionMessage.Hello hello() {
+            return new SessionMessage.Hello(
                     Protocol.OLDEST,
                     Protocol.VERSION,
                     description.get(),
@@ -201,7 +208,7 @@ public final class Agent implements AutoCloseable {
         }
 
         @Override
-        public void connected(Message.Welcome welcome) {
+        public void connected(SessionMessage.Welcome welcome) {
             claims.connected(welcome);
             listener.connected(welcome);
             listener.roleWanted(welcome.role());
@@ -224,17 +231,17 @@ public final class Agent implements AutoCloseable {
         public void received(Message message) {
             switch (message) {
                 case Assignments news -> tasks.apply(news);
-                case Message.Standby wanted -> standby.keep(wanted);
-                case Message.RoleChange(var role) -> listener.roleWanted(role);
-                case Message.NetworkUpdate update -> listener.networks(update);
-                case Message.IngressTable table -> listener.ingress(table);
-                case Message.LogSubscribe spec -> logs.subscribe(spec);
-                case Message.LogUnsubscribe(var number) -> logs.unsubscribe(number);
-                case Message.FileReply reply -> requests.received(reply);
-                case Message.VolumeClaims reply -> claims.received(reply);
-                case Message.ListVolumes request -> claims.answer(request);
-                case Message.ClaimsChanged _ -> claims.changed();
-                case Message.Removed(var text) -> removed(text);
+                case SessionMessage.Standby wanted -> standby.keep(wanted);
+                case RoleMessage.RoleChange(var role) -> listener.roleWanted(role);
+                case NetworkMessage.NetworkUpdate update -> listener.networks(update);
+                case NetworkMessage.IngressTable table -> listener.ingress(table);
+                case LogMessage.LogSubscribe spec -> logs.subscribe(spec);
+                case LogMessage.LogUnsubscribe(var number) -> logs.unsubscribe(number);
+                case TaskMessage.FileReply reply -> requests.received(reply);
+                case VolumeMessage.VolumeClaims reply -> claims.received(reply);
+                case VolumeMessage.ListVolumes request -> claims.answer(request);
+                case VolumeMessage.ClaimsChanged _ -> claims.changed();
+                case SessionMessage.Removed(var text) -> removed(text);
                 case Message.Refusal refusal -> {
                     if (refusal.code().equals("removed")) {
                         removed(refusal.text());

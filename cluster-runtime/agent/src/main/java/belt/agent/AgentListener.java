@@ -1,12 +1,16 @@
 package belt.agent;
 
+import belt.api.CertificateMessage;
 import belt.api.Message;
+import belt.api.NetworkMessage;
+import belt.api.RoleMessage;
+import belt.api.SessionMessage;
 import belt.model.Role;
 
 /// Receives the agent's events for the daemon. Called on the transport's threads; it must not block.
 public interface AgentListener {
     /// The session is open.
-    default void connected(Message.Welcome welcome) {}
+    default void connected(SessionMessage.Welcome welcome) {}
 
     /// The session is lost; the agent reconnects automatically.
     default void disconnected(String why) {}
@@ -17,13 +21,13 @@ public interface AgentListener {
     /// The node was removed from the cluster: its tasks are being stopped, and the agent does not reconnect.
     default void removed(String text) {}
 
-    /// A message for the daemon: {@link Message.RenewReply}, {@link Message.RaftJoined}, {@link Message.RaftLeft},
+    /// A message for the daemon: {@link CertificateMessage.RenewReply}, {@link RoleMessage.RaftJoined}, {@link RoleMessage.RaftLeft},
     /// {@link Message.Refusal}.
     default void received(Message message) {}
 
     /// Changes to the cluster's networks. They arrive before the tasks that need them.
-    default void networks(Message.NetworkUpdate update) {}
+    default void networks(NetworkMessage.NetworkUpdate update) {}
 
     /// The published ports of the whole cluster; for the forwarder.
-    default void ingress(Message.IngressTable table) {}
+    default void ingress(NetworkMessage.IngressTable table) {}
 }

@@ -2,7 +2,7 @@ package belt.agent;
 
 import belt.agent.journal.FileJournal;
 import belt.agent.task.TaskJournal;
-import belt.api.Message.ManagerAddress;
+import belt.api.SessionMessage.ManagerAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;

@@ -11,9 +11,12 @@ import belt.agent.testing.FakeTimer;
 import belt.agent.testing.Needs;
 import belt.agent.testing.Specs;
 import belt.agent.testing.Wait;
+import belt.api.LogMessage;
 import belt.api.Message;
-import belt.api.Message.Assignments;
-import belt.api.Message.SpecDelivery;
+import belt.api.SessionMessage;
+import belt.api.TaskMessage;
+import belt.api.TaskMessage.Assignments;
+import belt.api.TaskMessage.SpecDelivery;
 import belt.core.Bytes;
 import belt.core.RandomId;
 import belt.model.EngineDescription;
@@ -77,9 +80,9 @@ class AgentTest {
     void start() {
         managers.answer =
                 (stream, message) -> {
-                    if (message instanceof Message.Hello) {
+                    if (message instanceof SessionMessage.Hello) {
                         stream.say(
-                                new Message.Welcome(
+                                new SessionMessage.Welcome(
                                         1,
                                         "s",
                                         Duration.ofSeconds(5),
@@ -114,8 +117,8 @@ class AgentTest {
     private boolean reported(TaskState state) {
         timer.pass(Duration.ofMillis(10));
         return managers.latest().received.stream()
-                .filter(Message.TaskUpdates.class::isInstance)
-                .flatMap(message -> ((Message.TaskUpdates) message).updates().stream())
+                .filter(TaskMessage.TaskUpdates.class::isInstance)
+                .flatMap(message -> ((TaskMessage.TaskUpdates) message).updates().stream())
                 .anyMatch(update -> update.status().state() == state);
     }
 
@@ -137,7 +140,7 @@ class AgentTest {
 
         timer.pass(Duration.ofSeconds(10));
 
-        var hello = (Message.Hello) managers.latest().received.getFirst();
+        var hello = (SessionMessage.Hello) managers.latest().received.getFirst();
         assertThat(hello.tasks())
                 .extracting(update -> update.status().state())
                 .containsExactly(TaskState.RUNNING);
@@ -151,9 +154,9 @@ class AgentTest {
         managers.answer =
                 (stream, message) -> {
                     welcome.accept(stream, message);
-                    if (message instanceof Message.FileRequest(var task, var id)) {
+                    if (message instanceof TaskMessage.FileRequest(var task, var id)) {
                         stream.say(
-                                new Message.FileReply(
+                                new TaskMessage.FileReply(
                                         task, id, "", Bytes.of(id.getBytes(UTF_8)), ""));
                     }
                 };
@@ -177,7 +180,7 @@ class AgentTest {
 
         managers.latest()
                 .say(
-                        new Message.LogSubscribe(
+                        new LogMessage.LogSubscribe(
                                 7,
                                 List.of(new TaskId("t1"), new TaskId("gone")),
                                 false,
@@ -188,12 +191,13 @@ class AgentTest {
                                 -1));
 
         List<Message> got = managers.latest().received;
-        Wait.until("end", () -> got.getLast() instanceof Message.LogEnd);
-        assertThat(got.getLast()).isEqualTo(new Message.LogEnd(7, "task gone is not on this node"));
+        Wait.until("end", () -> got.getLast() instanceof LogMessage.LogEnd);
+        assertThat(got.getLast())
+                .isEqualTo(new LogMessage.LogEnd(7, "task gone is not on this node"));
         assertThat(got)
-                .filteredOn(Message.LogChunk.class::isInstance)
+                .filteredOn(LogMessage.LogChunk.class::isInstance)
                 .singleElement()
-                .extracting(message -> ((Message.LogChunk) message).data().toArray())
+                .extracting(message -> ((LogMessage.LogChunk) message).data().toArray())
                 .isEqualTo("hello\n".getBytes(UTF_8));
     }
 
@@ -202,7 +206,7 @@ class AgentTest {
         assign("t1");
         Wait.until("reported", () -> reported(TaskState.RUNNING));
 
-        managers.latest().say(new Message.Removed("node n1 was removed"));
+        managers.latest().say(new SessionMessage.Removed("node n1 was removed"));
 
         Wait.until("stopped", () -> agent.taskCount() == 0);
         timer.pass(Duration.ofMinutes(1));

@@ -7,8 +7,9 @@ import belt.agent.session.LinkListener;
 import belt.agent.testing.FakeManagers;
 import belt.agent.testing.Wait;
 import belt.api.Message;
-import belt.api.Message.ManagerAddress;
 import belt.api.MessageCodec;
+import belt.api.SessionMessage;
+import belt.api.SessionMessage.ManagerAddress;
 import belt.core.RandomId;
 import belt.model.NodeId;
 import belt.pki.CertificateRequest;
@@ -69,7 +70,7 @@ class StreamConnectorTest {
         @Override
         public void opened(Link link) {
             links.add(link);
-            link.send(new Message.Heartbeat());
+            link.send(new SessionMessage.Heartbeat());
         }
 
         @Override
@@ -90,8 +91,8 @@ class StreamConnectorTest {
 
         @Override
         public void onFrame(Stream stream, byte kind, byte[] payload) {
-            assertThat(MessageCodec.decode(kind, payload)).contains(new Message.Heartbeat());
-            var answer = new Message.Managers(List.of(FakeManagers.manager(1)));
+            assertThat(MessageCodec.decode(kind, payload)).contains(new SessionMessage.Heartbeat());
+            var answer = new SessionMessage.Managers(List.of(FakeManagers.manager(1)));
             stream.send(MessageCodec.kind(answer), MessageCodec.payload(answer));
         }
 
@@ -120,7 +121,7 @@ class StreamConnectorTest {
 
             Wait.until("answer", () -> !heard.messages.isEmpty());
             assertThat(heard.messages)
-                    .containsExactly(new Message.Managers(List.of(FakeManagers.manager(1))));
+                    .containsExactly(new SessionMessage.Managers(List.of(FakeManagers.manager(1))));
             heard.links.getFirst().awaitWritable();
             heard.links.getFirst().close();
             Wait.until("closed", () -> heard.closed.size() == 1);

@@ -9,6 +9,7 @@ import belt.model.TaskId;
 import belt.model.TaskState;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class MessageCodecTest {
@@ -16,8 +17,8 @@ class MessageCodecTest {
     void readsWhatItWrote() {
         for (Message message :
                 List.<Message>of(
-                        new Message.RootRequest(),
-                        new Message.JoinRequest(
+                        new JoinMessage.RootRequest(),
+                        new JoinMessage.JoinRequest(
                                 1,
                                 1,
                                 Secret.of("SWMTKN-1-x"),
@@ -27,11 +28,11 @@ class MessageCodecTest {
                                 Availability.DRAIN,
                                 "OLD PEM",
                                 null),
-                        new Message.Assignments(
+                        new TaskMessage.Assignments(
                                 true,
                                 List.of(),
                                 List.of(
-                                        new Message.AssignedTask(
+                                        new TaskMessage.AssignedTask(
                                                 new TaskId("t"),
                                                 new ServiceId("s"),
                                                 7,
@@ -50,67 +51,38 @@ class MessageCodecTest {
         assertThat(MessageCodec.decode((byte) 250, new byte[0])).isEmpty();
     }
 
-    /// The kinds' order is the protocol: a failure here means that a message was not added at the end.
     @Test
-    void keepsTheNumbersOfVersionOne() {
-        assertThat(Arrays.stream(Message.class.getPermittedSubclasses()).map(Class::getSimpleName))
-                .startsWith(
-                        "RootRequest",
-                        "RootReply",
-                        "JoinRequest",
-                        "JoinReply",
-                        "Refusal",
-                        "Hello",
-                        "Welcome",
-                        "Redirect",
-                        "Heartbeat",
-                        "HeartbeatReply",
-                        "Assignments",
-                        "TaskUpdates",
-                        "IngressTable",
-                        "RenewRequest",
-                        "RenewReply",
-                        "RoleChange",
-                        "Managers",
-                        "Removed",
-                        "Leaving",
-                        "RaftJoin",
-                        "RaftJoined",
-                        "RaftLeave",
-                        "RaftLeft",
-                        "LogSubscribe",
-                        "LogUnsubscribe",
-                        "LogChunk",
-                        "LogEnd")
-                .endsWith(
-                        "RenewCertificate",
-                        "TrustRoot",
-                        "KeyProof",
-                        "RevokedOperators",
-                        "ImageReport",
-                        "FindImage",
-                        "ImageSource",
-                        "ListImages",
-                        "ImageList",
-                        "ListUsedImages",
-                        "UsedImages",
-                        "KeepImage",
-                        "ReadBlob",
-                        "BlobPart",
-                        "BlobDamaged",
-                        "MeasureUsage",
-                        "UsageReport",
-                        "SpotNotice",
-                        "Standby",
-                        "FindAddresses",
-                        "FindName",
-                        "FoundName",
-                        "VolumeReport",
-                        "VolumeClaims",
-                        "ClaimsChanged",
-                        "ListVolumes",
-                        "VolumeList",
-                        "BackupCall",
-                        "BackupReply");
+    void everyMessageHasOneNumber() {
+        assertThat(List.<Class<?>>copyOf(MessageCodec.kinds().values()))
+                .containsExactlyInAnyOrderElementsOf(recordsOf(Message.class).toList());
+        assertThat(MessageCodec.kinds().keySet()).allMatch(number -> number >= 0 && number < 256);
+    }
+
+    private static Stream<Class<?>> recordsOf(Class<?> type) {
+        return type.isRecord()
+                ? Stream.of(type)
+                : Arrays.stream(type.getPermittedSubclasses()).flatMap(MessageCodecTest::recordsOf);
+    }
+
+    @Test
+    void keepsTheReleasedNumbers() {
+        String released =
+                """
+                0=RootRequest 1=RootReply 2=JoinRequest 3=JoinReply 4=Refusal 5=Hello 6=Welcome
+                7=Redirect 8=Heartbeat 9=HeartbeatReply 10=Assignments 11=TaskUpdates
+                12=IngressTable 13=RenewRequest 14=RenewReply 15=RoleChange 16=Managers 17=Removed
+                18=Leaving 19=RaftJoin 20=RaftJoined 21=RaftLeave 22=RaftLeft 23=LogSubscribe
+                24=LogUnsubscribe 25=LogChunk 26=LogEnd 27=JoinWaiting 28=FileRequest 29=FileReply
+                30=NetworkUpdate 31=NetworksApplied 32=FindNetwork 33=AttachRequest 34=AttachReply
+                35=DetachRequest 36=RenewCertificate 37=TrustRoot 38=KeyProof 39=RevokedOperators
+                40=ImageReport 41=FindImage 42=ImageSource 43=ListImages 44=ImageList
+                45=ListUsedImages 46=UsedImages 47=KeepImage 48=ReadBlob 49=BlobPart
+                50=BlobDamaged 51=MeasureUsage 52=UsageReport 53=SpotNotice 54=Standby
+                55=FindAddresses 56=FindName 57=FoundName 58=VolumeReport 59=VolumeClaims
+                60=ClaimsChanged 61=ListVolumes 62=VolumeList 63=BackupCall 64=BackupReply
+                """;
+        assertThat(MessageCodec.kinds().entrySet())
+                .map(kind -> kind.getKey() + "=" + kind.getValue().getSimpleName())
+                .contains(released.split("\\s+"));
     }
 }

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 class MessageFuzzTest {
     @Test
     void messages() throws Exception {
-        Class<?>[] kinds = Message.class.getPermittedSubclasses();
+
         var samples = new ArrayList<byte[]>();
-        for (int kind = 0; kind < kinds.length; kind++) {
-            byte first = (byte) kind;
-            WireSamples.of(kinds[kind])
+        for (var kind : MessageCodec.kinds().entrySet()) {
+            byte first = kind.getKey().byteValue();
+            WireSamples.of(kind.getValue())
                     .limit(3)
                     .map(payload -> joined(first, payload))
                     .forEach(samples::add);

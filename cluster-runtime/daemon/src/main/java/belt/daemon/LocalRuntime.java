@@ -18,7 +18,7 @@ import belt.agent.task.StartLimiter;
 import belt.agent.timer.SharedTimer;
 import belt.agent.usage.TaskMeter;
 import belt.agent.volume.EngineVolumes;
-import belt.api.Message;
+import belt.api.NetworkMessage;
 import belt.daemon.api.DaemonNetworks;
 import belt.daemon.config.BuildVersion;
 import belt.daemon.config.DaemonConfig;
@@ -345,7 +345,7 @@ final class LocalRuntime implements NodeHost {
     }
 
     @Override
-    public CompletableFuture<Void> networks(Message.NetworkUpdate update) {
+    public CompletableFuture<Void> networks(NetworkMessage.NetworkUpdate update) {
         if (networks == null) {
             return CompletableFuture.completedFuture(null);
         }
@@ -366,7 +366,7 @@ final class LocalRuntime implements NodeHost {
     }
 
     @Override
-    public Consumer<Message.IngressTable> forwarder() {
+    public Consumer<NetworkMessage.IngressTable> forwarder() {
         return forwarder::apply;
     }
 

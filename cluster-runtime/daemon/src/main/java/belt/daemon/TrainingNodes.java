@@ -5,6 +5,7 @@ import belt.agent.session.Link;
 import belt.agent.session.LinkListener;
 import belt.api.Message;
 import belt.api.Protocol;
+import belt.api.SessionMessage;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.daemon.config.DaemonProblem;
@@ -97,18 +98,18 @@ final class TrainingNodes implements AutoCloseable {
                 "training");
     }
 
-    private static Message.Hello hello(String name, String address) {
-        return new Message.Hello(
+    private static SessionMessage.Hello hello(String name, String address) {
+        return new SessionMessage.Hello(
                 Protocol.OLDEST, Protocol.VERSION, description(name), address, List.of());
     }
 
     /// Opens a session and sends one heartbeat.
     private static final class Greeting implements LinkListener {
-        private final Message.Hello hello;
+        private final SessionMessage.Hello hello;
         private final CompletableFuture<Void> session;
         private volatile Consumer<Message> send = _ -> {};
 
-        Greeting(Message.Hello hello, CompletableFuture<Void> session) {
+        Greeting(SessionMessage.Hello hello, CompletableFuture<Void> session) {
             this.hello = hello;
             this.session = session;
         }
@@ -121,9 +122,9 @@ final class TrainingNodes implements AutoCloseable {
 
         @Override
         public void received(Message message) {
-            if (message instanceof Message.Welcome) {
-                send.accept(new Message.Heartbeat());
-            } else if (message instanceof Message.HeartbeatReply) {
+            if (message instanceof SessionMessage.Welcome) {
+                send.accept(new SessionMessage.Heartbeat());
+            } else if (message instanceof SessionMessage.HeartbeatReply) {
                 session.complete(null);
             }
         }

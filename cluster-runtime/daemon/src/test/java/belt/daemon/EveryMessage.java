@@ -1,6 +1,7 @@
 package belt.daemon;
 
 import belt.api.Message;
+import belt.api.MessageCodec;
 import belt.core.Bytes;
 import belt.core.Secret;
 import java.lang.reflect.ParameterizedType;
@@ -18,9 +19,7 @@ import java.util.Map;
 /// @param text what stands in every text
 record EveryMessage(Map<Class<?>, Object> ids, String text) {
     List<Message> all() {
-        return Arrays.stream(Message.class.getPermittedSubclasses())
-                .map(kind -> (Message) value(kind))
-                .toList();
+        return MessageCodec.kinds().values().stream().map(kind -> (Message) value(kind)).toList();
     }
 
     private Object value(Type type) {

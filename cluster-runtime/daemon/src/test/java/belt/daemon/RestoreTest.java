@@ -5,7 +5,7 @@ import static belt.daemon.Stored.known;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.api.Message;
+import belt.api.SessionMessage;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.ServiceSummary;
@@ -46,7 +46,7 @@ class RestoreTest {
         assertThat(known(three, one.id()).role()).isEqualTo(Role.WORKER);
         assertThat(known(three, two.id()).description().hostname()).isEqualTo("node2");
         assertThat(three.manager().directory().managers())
-                .extracting(Message.ManagerAddress::nodeId)
+                .extracting(SessionMessage.ManagerAddress::nodeId)
                 .containsExactly(new NodeId(three.id()));
         cluster.add().join(three, before.managerToken());
         Await.until(

@@ -5,9 +5,13 @@ import static belt.daemon.Stored.known;
 import static belt.daemon.Stored.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.api.CertificateMessage;
 import belt.api.ImageMessage;
+import belt.api.JoinMessage;
 import belt.api.Message;
 import belt.api.MessageCodec;
+import belt.api.SessionMessage;
+import belt.api.TaskMessage;
 import belt.core.RandomId;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
@@ -172,9 +176,9 @@ class WorkerIsolationTest {
                 var client = new StreamClient(loops, StreamLimits.Buffers.DEFAULT)) {
             var member = client.connect(DialOptions.member(address, () -> worker, clock), asWorker);
             var stranger = client.connect(DialOptions.joining(address, token), asStranger);
-            var hello = new Message.Hello(1, 1, description, two.address(), List.of());
+            var hello = new SessionMessage.Hello(1, 1, description, two.address(), List.of());
             send(member, hello);
-            Await.until("there is a session", () -> asWorker.has(Message.Assignments.class));
+            Await.until("there is a session", () -> asWorker.has(TaskMessage.Assignments.class));
 
             String request = CertificateRequest.create().pem();
             for (String text :
@@ -195,14 +199,16 @@ class WorkerIsolationTest {
 
             runOn(new NodeId(worker.nodeId()), "visible", secret(cluster, "visible"));
             Await.until("its own task arrives", () -> asWorker.has("visible-env"));
-            Await.until("a certificate arrives", () -> asWorker.has(Message.RenewReply.class));
-            send(stranger, new Message.RootRequest());
-            Await.until("the root arrives", () -> asStranger.has(Message.RootReply.class));
+            Await.until(
+                    "a certificate arrives",
+                    () -> asWorker.has(CertificateMessage.RenewReply.class));
+            send(stranger, new JoinMessage.RootRequest());
+            Await.until("the root arrives", () -> asStranger.has(JoinMessage.RootReply.class));
         }
         assertThat(asWorker.messages)
-                .filteredOn(each -> each instanceof Message.RenewReply)
+                .filteredOn(each -> each instanceof CertificateMessage.RenewReply)
                 .allMatch(each ->
-                        each instanceof Message.RenewReply reply
+                        each instanceof CertificateMessage.RenewReply reply
                                 && reply.role() == Role.WORKER
                                 && reply.logKey().reveal().isEmpty());
         for (String secret :

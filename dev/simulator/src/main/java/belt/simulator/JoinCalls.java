@@ -1,7 +1,8 @@
 package belt.simulator;
 
-import belt.api.Message;
+import belt.api.JoinMessage;
 import belt.api.Protocol;
+import belt.api.SessionMessage;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.daemon.stream.Exchange;
@@ -36,7 +37,7 @@ final class JoinCalls {
     /// @param description with the node's certificate
     record Joined(
             NodeIdentity identity,
-            List<Message.ManagerAddress> managers,
+            List<SessionMessage.ManagerAddress> managers,
             NodeDescription description) {}
 
     /// What the first certificate showed about the cluster's CA.
@@ -78,7 +79,7 @@ final class JoinCalls {
         String hostname = description.hostname();
         try (var exchange = Exchange.open(client, dialOptions)) {
             var message =
-                    new Message.JoinRequest(
+                    new JoinMessage.JoinRequest(
                             Protocol.OLDEST,
                             Protocol.VERSION,
                             token.text(),
@@ -88,21 +89,21 @@ final class JoinCalls {
                             Availability.ACTIVE,
                             "",
                             description);
-            if (!(exchange.ask(message, TIMEOUT) instanceof Message.JoinReply reply)) {
+            if (!(exchange.ask(message, TIMEOUT) instanceof JoinMessage.JoinReply reply)) {
                 throw new SimulationFailed(hostname + " was not accepted");
             }
             Trusted ca = trusted(request, reply);
             NodeIdentity identity = identity(request, reply, ca);
             var challenge = new Challenge(reply.challenge());
             exchange.keepFor(
-                    identity, new Message.KeyProof(challenge.answer(request.privateKey())));
+                    identity, new JoinMessage.KeyProof(challenge.answer(request.privateKey())));
             return new Joined(identity, reply.managers(), description.withTls(ca.tls()));
         } catch (BeltException | CertificateRejected e) {
             throw new SimulationFailed(hostname + ": " + e.getMessage(), e);
         }
     }
 
-    private Trusted trusted(CertificateRequest request, Message.JoinReply reply) {
+    private Trusted trusted(CertificateRequest request, JoinMessage.JoinReply reply) {
         Trusted known = trusted.get();
         if (known != null && known.rootPem().equals(reply.rootCertificate())) {
             return known;
@@ -118,7 +119,7 @@ final class JoinCalls {
     }
 
     private static NodeIdentity identity(
-            CertificateRequest request, Message.JoinReply reply, Trusted ca)
+            CertificateRequest request, JoinMessage.JoinReply reply, Trusted ca)
             throws CertificateRejected {
         List<X509Certificate> chain = Pem.certificates(reply.certificate());
         return new NodeIdentity(

@@ -9,6 +9,8 @@ import belt.agent.session.Link;
 import belt.agent.session.LinkListener;
 import belt.agent.task.LocalNode;
 import belt.api.Message;
+import belt.api.NetworkMessage;
+import belt.api.SessionMessage;
 import belt.core.Secret;
 import belt.model.EngineDescription;
 import belt.model.NodeDescription;
@@ -167,18 +169,19 @@ final class SimulatedNodes implements AutoCloseable {
                                 AgentState.forgetful(joined.managers()),
                                 new AgentListener() {
                                     @Override
-                                    public void connected(Message.Welcome message) {
+                                    public void connected(SessionMessage.Welcome message) {
                                         sessions.incrementAndGet();
                                         welcome.countDown();
                                     }
 
                                     @Override
-                                    public void networks(Message.NetworkUpdate update) {
+                                    public void networks(NetworkMessage.NetworkUpdate update) {
                                         endpoints.addAndGet(update.endpoints().size());
                                         Agent agent = byNode.get(node.id());
                                         if (agent != null) {
                                             agent.send(
-                                                    new Message.NetworksApplied(update.revision()));
+                                                    new NetworkMessage.NetworksApplied(
+                                                            update.revision()));
                                         }
                                     }
                                 },

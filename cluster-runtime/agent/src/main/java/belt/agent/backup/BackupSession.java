@@ -1,6 +1,8 @@
 package belt.agent.backup;
 
 import belt.api.Message;
+import belt.api.SessionMessage;
+import belt.api.VolumeMessage;
 import belt.core.Deadline;
 import belt.model.TaskId;
 import belt.model.backup.BackupEvent;
@@ -26,18 +28,18 @@ public final class BackupSession {
     private static final Duration LEADER_TIMEOUT = Duration.ofMinutes(5);
 
     private final AtomicLong numbers = new AtomicLong();
-    private final Map<Long, CompletableFuture<Message.BackupReply>> open =
+    private final Map<Long, CompletableFuture<VolumeMessage.BackupReply>> open =
             new ConcurrentHashMap<>();
     private volatile Predicate<Message> send = _ -> false;
     private volatile boolean olderLeader;
 
     /// @param sender returns false if there is no session
-    public void connected(Message.Welcome welcome, Predicate<Message> sender) {
+    public void connected(SessionMessage.Welcome welcome, Predicate<Message> sender) {
         olderLeader = !welcome.acceptsVolumeReports();
         send = sender;
     }
 
-    public void received(Message.BackupReply reply) {
+    public void received(VolumeMessage.BackupReply reply) {
         Optional.ofNullable(open.get(reply.number())).ifPresent(waiting -> waiting.complete(reply));
     }
 
@@ -46,7 +48,7 @@ public final class BackupSession {
             @Override
             public BackupPlan plan() throws IOException, InterruptedException {
                 return call(task, null, List.of())
-                        .map(Message.BackupReply::plan)
+                        .map(VolumeMessage.BackupReply::plan)
                         .orElse(BackupPlan.withoutLeader(settings));
             }
 
@@ -59,14 +61,14 @@ public final class BackupSession {
             public Map<String, Boolean> running(List<String> lockOwners)
                     throws IOException, InterruptedException {
                 return call(task, null, lockOwners)
-                        .map(Message.BackupReply::running)
+                        .map(VolumeMessage.BackupReply::running)
                         .orElse(Map.of());
             }
         };
     }
 
     /// @return empty if the leader is too old for the call
-    private Optional<Message.BackupReply> call(
+    private Optional<VolumeMessage.BackupReply> call(
             TaskId task, @Nullable BackupEvent event, List<String> lockOwners)
             throws BackupFailure, InterruptedException {
         Deadline deadline = Deadline.in(LEADER_TIMEOUT);
@@ -76,11 +78,11 @@ public final class BackupSession {
                 return Optional.empty();
             }
             long number = numbers.incrementAndGet();
-            var pending = new CompletableFuture<Message.BackupReply>();
+            var pending = new CompletableFuture<VolumeMessage.BackupReply>();
             open.put(number, pending);
             try {
-                if (send.test(new Message.BackupCall(number, task, event, lockOwners))) {
-                    Message.BackupReply reply =
+                if (send.test(new VolumeMessage.BackupCall(number, task, event, lockOwners))) {
+                    VolumeMessage.BackupReply reply =
                             pending.get(REPLY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
                     if (reply.plan() != null) {
                         return Optional.of(reply);

@@ -2,8 +2,8 @@ package belt.agent.files;
 
 import belt.agent.problem.AgentProblem;
 import belt.api.Message;
-import belt.api.Message.FileReply;
-import belt.api.Message.FileRequest;
+import belt.api.TaskMessage.FileReply;
+import belt.api.TaskMessage.FileRequest;
 import belt.core.BeltException;
 import belt.model.TaskId;
 import java.time.Duration;

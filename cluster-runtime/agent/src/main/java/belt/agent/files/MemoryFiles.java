@@ -3,7 +3,7 @@ package belt.agent.files;
 import belt.agent.problem.AgentProblem;
 import belt.agent.task.TaskFiles;
 import belt.agent.task.TaskWork;
-import belt.api.Message.FileReply;
+import belt.api.TaskMessage.FileReply;
 import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.linux.Command;

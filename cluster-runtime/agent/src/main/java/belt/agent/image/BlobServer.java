@@ -64,8 +64,9 @@ final class BlobServer implements StreamListener {
     void answer(Stream stream, ImageMessage.ToHolder request) {
         try {
             switch (request) {
-                case Message.ReadBlob(String digest, long offset) -> send(stream, digest, offset);
-                case Message.BlobDamaged(String digest) -> verify(digest);
+                case ImageMessage.ReadBlob(String digest, long offset) ->
+                        send(stream, digest, offset);
+                case ImageMessage.BlobDamaged(String digest) -> verify(digest);
             }
         } catch (IOException | BeltException e) {
             LOG.warn("sending an image to {} failed: {}", stream.peer(), e.getMessage());
@@ -94,10 +95,10 @@ final class BlobServer implements StreamListener {
                     throw new IOException(digest + " became shorter");
                 }
             }
-            send(stream, new Message.BlobPart(offset, size, Bytes.of(content)));
+            send(stream, new ImageMessage.BlobPart(offset, size, Bytes.of(content)));
         } catch (NoSuchFileException _) {
             verify(digest);
-            send(stream, new Message.BlobPart(offset, -1, Bytes.empty()));
+            send(stream, new ImageMessage.BlobPart(offset, -1, Bytes.empty()));
         } finally {
             reads.release();
         }

@@ -1,6 +1,6 @@
 package belt.agent.image;
 
-import belt.api.Message;
+import belt.api.ImageMessage;
 import belt.api.MessageCodec;
 import belt.core.codec.MalformedException;
 import belt.model.image.ClusterImage;
@@ -40,7 +40,7 @@ final class BlobSource implements AutoCloseable {
     }
 
     /// Empty stands for the stream's end.
-    private final BlockingQueue<Optional<Message.BlobPart>> parts =
+    private final BlockingQueue<Optional<ImageMessage.BlobPart>> parts =
             new ArrayBlockingQueue<>(WINDOW + 1);
 
     private final Stream stream;
@@ -58,7 +58,7 @@ final class BlobSource implements AutoCloseable {
                 receive(digest, file, blobs);
             }
             if (!blobs.accept(partial, digest)) {
-                BlobServer.send(stream, new Message.BlobDamaged(digest));
+                BlobServer.send(stream, new ImageMessage.BlobDamaged(digest));
                 throw new Failed("its copy of " + ClusterImage.shortId(digest) + " is damaged");
             }
         } finally {
@@ -74,9 +74,9 @@ final class BlobSource implements AutoCloseable {
         do {
             for (; next < size && awaited.size() < WINDOW; next += BlobServer.PART_BYTES) {
                 awaited.add(next);
-                BlobServer.send(stream, new Message.ReadBlob(digest, next));
+                BlobServer.send(stream, new ImageMessage.ReadBlob(digest, next));
             }
-            Message.BlobPart part = nextPart();
+            ImageMessage.BlobPart part = nextPart();
             if (part.sizeBytes() < 0 || !awaited.remove(part.offset())) {
                 throw new Failed("it does not have " + ClusterImage.shortId(digest));
             }
@@ -91,8 +91,8 @@ final class BlobSource implements AutoCloseable {
         } while (next < size || !awaited.isEmpty());
     }
 
-    private Message.BlobPart nextPart() throws Failed, InterruptedException {
-        Optional<Message.BlobPart> part = parts.poll(SILENCE.toSeconds(), TimeUnit.SECONDS);
+    private ImageMessage.BlobPart nextPart() throws Failed, InterruptedException {
+        Optional<ImageMessage.BlobPart> part = parts.poll(SILENCE.toSeconds(), TimeUnit.SECONDS);
         if (part == null) {
             throw new Failed("it sent nothing for " + SILENCE.toSeconds() + " s");
         }
@@ -116,7 +116,8 @@ final class BlobSource implements AutoCloseable {
         @Override
         public void onFrame(Stream from, byte kind, byte[] payload) {
             try {
-                if (MessageCodec.decode(kind, payload).orElse(null) instanceof Message.BlobPart part
+                if (MessageCodec.decode(kind, payload).orElse(null)
+                                instanceof ImageMessage.BlobPart part
                         && (part.content().length() > BlobServer.PART_BYTES
                                 || !parts.offer(Optional.of(part)))) {
                     from.close();

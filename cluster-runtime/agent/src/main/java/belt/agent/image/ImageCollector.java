@@ -1,6 +1,6 @@
 package belt.agent.image;
 
-import belt.api.Message;
+import belt.api.ImageMessage;
 import belt.core.BeltException;
 import belt.engine.DockerEngine;
 import belt.model.image.ClusterImage;
@@ -61,8 +61,8 @@ final class ImageCollector {
             return;
         }
         // without a leader nobody knows what the specs name
-        Optional<Message.UsedImages> used =
-                leader.find(Message.ListUsedImages::new, Message.UsedImages.class);
+        Optional<ImageMessage.UsedImages> used =
+                leader.find(ImageMessage.ListUsedImages::new, ImageMessage.UsedImages.class);
         if (used.isEmpty()) {
             return;
         }

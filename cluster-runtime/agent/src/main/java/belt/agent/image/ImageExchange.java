@@ -95,7 +95,7 @@ public final class ImageExchange implements AutoCloseable {
         }
         if (!node.send()
                 .test(
-                        new Message.ImageReport(
+                        new ImageMessage.ImageReport(
                                 node.host(),
                                 server == null ? 0 : server.port(),
                                 held,
@@ -104,7 +104,7 @@ public final class ImageExchange implements AutoCloseable {
         }
     }
 
-    private BlobSource dial(Message.ImageSource source) throws InterruptedException {
+    private BlobSource dial(ImageMessage.ImageSource source) throws InterruptedException {
         InetSocketAddress address =
                 Optional.ofNullable(source.node())
                         .flatMap(node.managers())

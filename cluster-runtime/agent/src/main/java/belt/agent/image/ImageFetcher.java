@@ -1,6 +1,6 @@
 package belt.agent.image;
 
-import belt.api.Message;
+import belt.api.ImageMessage;
 import belt.core.Backoff;
 import belt.core.BeltException;
 import belt.core.Deadline;
@@ -33,7 +33,7 @@ final class ImageFetcher {
     /// Connects to the node that the leader has named.
     @FunctionalInterface
     interface Dialer {
-        BlobSource dial(Message.ImageSource source) throws InterruptedException;
+        BlobSource dial(ImageMessage.ImageSource source) throws InterruptedException;
     }
 
     private final ImageStore store;
@@ -86,10 +86,12 @@ final class ImageFetcher {
         Deadline grace = null;
         while (true) {
             boolean managersOnly = unreached >= MAX_UNREACHED;
-            Message.ImageSource source =
+            ImageMessage.ImageSource source =
                     leader.require(
-                            number -> new Message.FindImage(number, digest, failed, managersOnly),
-                            Message.ImageSource.class,
+                            number ->
+                                    new ImageMessage.FindImage(
+                                            number, digest, failed, managersOnly),
+                            ImageMessage.ImageSource.class,
                             _ -> true);
             NodeId node = source.node();
             if (node == null && source.later()) {

@@ -1,6 +1,6 @@
 package belt.agent.image;
 
-import belt.api.Message;
+import belt.api.ImageMessage;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Secret;
@@ -255,8 +255,8 @@ public final class NodeImages {
         return exchange()
                 .leader()
                 .require(
-                        number -> new Message.ListImages(number, name),
-                        Message.ImageList.class,
+                        number -> new ImageMessage.ListImages(number, name),
+                        ImageMessage.ImageList.class,
                         list -> list.complete() || !name.isEmpty() && !list.images().isEmpty())
                 .images();
     }

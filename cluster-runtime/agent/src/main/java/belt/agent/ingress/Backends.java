@@ -1,6 +1,6 @@
 package belt.agent.ingress;
 
-import belt.api.Message.Backend;
+import belt.api.NetworkMessage.Backend;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

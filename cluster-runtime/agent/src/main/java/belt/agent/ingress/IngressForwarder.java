@@ -1,8 +1,8 @@
 package belt.agent.ingress;
 
 import belt.agent.timer.Timer;
-import belt.api.Message.IngressPort;
-import belt.api.Message.IngressTable;
+import belt.api.NetworkMessage.IngressPort;
+import belt.api.NetworkMessage.IngressTable;
 import belt.model.Protocol;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package belt.agent.ingress;
 
 import belt.agent.timer.Timer;
-import belt.api.Message.Backend;
+import belt.api.NetworkMessage.Backend;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package belt.agent.ingress;
 
-import belt.api.Message.Backend;
+import belt.api.NetworkMessage.Backend;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

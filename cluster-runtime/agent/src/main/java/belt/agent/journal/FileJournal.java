@@ -1,10 +1,10 @@
 package belt.agent.journal;
 
 import belt.agent.task.TaskJournal;
-import belt.api.Message.AssignedTask;
-import belt.api.Message.ManagerAddress;
-import belt.api.Message.SpecDelivery;
-import belt.api.Message.TaskUpdate;
+import belt.api.SessionMessage.ManagerAddress;
+import belt.api.TaskMessage.AssignedTask;
+import belt.api.TaskMessage.SpecDelivery;
+import belt.api.TaskMessage.TaskUpdate;
 import belt.model.GenericResource;
 import belt.model.ServiceSpec;
 import belt.model.TaskId;

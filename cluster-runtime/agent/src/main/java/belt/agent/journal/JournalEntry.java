@@ -1,9 +1,9 @@
 package belt.agent.journal;
 
-import belt.api.Message.AssignedTask;
-import belt.api.Message.ManagerAddress;
-import belt.api.Message.SpecDelivery;
-import belt.api.Message.TaskUpdate;
+import belt.api.SessionMessage.ManagerAddress;
+import belt.api.TaskMessage.AssignedTask;
+import belt.api.TaskMessage.SpecDelivery;
+import belt.api.TaskMessage.TaskUpdate;
 import belt.core.codec.MalformedException;
 import belt.core.codec.RecordCodec;
 import belt.model.GenericResource;

@@ -1,11 +1,11 @@
 package belt.agent.network;
 
 import belt.agent.problem.AgentProblem;
+import belt.api.AttachmentMessage.AttachReply;
+import belt.api.AttachmentMessage.AttachRequest;
+import belt.api.AttachmentMessage.DetachRequest;
+import belt.api.AttachmentMessage.FindNetwork;
 import belt.api.Message;
-import belt.api.Message.AttachReply;
-import belt.api.Message.AttachRequest;
-import belt.api.Message.DetachRequest;
-import belt.api.Message.FindNetwork;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.model.AttachedContainer;

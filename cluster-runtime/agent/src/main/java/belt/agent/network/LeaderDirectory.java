@@ -1,6 +1,7 @@
 package belt.agent.network;
 
 import belt.api.Message;
+import belt.api.NetworkMessage;
 import belt.overlay.lookup.Directory;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class LeaderDirectory implements Directory {
 
     @Override
     public void want(String network, List<String> addresses) {
-        boolean _ = sender.test(new Message.FindAddresses(network, addresses));
+        boolean _ = sender.test(new NetworkMessage.FindAddresses(network, addresses));
     }
 
     @Override
@@ -40,7 +41,7 @@ public final class LeaderDirectory implements Directory {
         waiting.put(number, answer);
         try {
             return waiting.size() <= MAX_WAITING
-                            && sender.test(new Message.FindName(number, network, name))
+                            && sender.test(new NetworkMessage.FindName(number, network, name))
                     ? answer.completeOnTimeout(List.of(), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                             .join()
                     : List.of();
@@ -49,7 +50,7 @@ public final class LeaderDirectory implements Directory {
         }
     }
 
-    public void received(Message.FoundName reply) {
+    public void received(NetworkMessage.FoundName reply) {
         CompletableFuture<List<String>> answer = waiting.get(reply.number());
         if (answer != null) {
             answer.complete(reply.addresses());

@@ -1,6 +1,6 @@
 package belt.agent.network;
 
-import belt.api.Message.Endpoint;
+import belt.api.NetworkMessage.Endpoint;
 import belt.model.Network;
 import java.util.List;
 

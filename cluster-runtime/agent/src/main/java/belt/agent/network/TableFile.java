@@ -1,9 +1,9 @@
 package belt.agent.network;
 
 import belt.api.Message;
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.NetworkUpdate;
 import belt.api.MessageCodec;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkUpdate;
 import belt.core.AtomicFile;
 import belt.core.FileFailure;
 import belt.core.codec.MalformedException;

@@ -1,6 +1,6 @@
 package belt.agent.session;
 
-import belt.api.Message.ManagerAddress;
+import belt.api.SessionMessage.ManagerAddress;
 import java.time.Duration;
 
 /// Opens streams to managers.

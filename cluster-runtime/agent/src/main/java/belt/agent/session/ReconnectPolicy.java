@@ -1,7 +1,7 @@
 package belt.agent.session;
 
-import belt.api.Message;
-import belt.api.Message.ManagerAddress;
+import belt.api.SessionMessage;
+import belt.api.SessionMessage.ManagerAddress;
 import belt.core.Backoff;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
@@ -54,7 +54,7 @@ final class ReconnectPolicy {
 
     /// Whether the redirect shows an election, during which the node keeps its connection. A manager names itself
     /// between its election and the start of its dispatcher.
-    boolean staysFor(Message.Redirect redirect, ManagerAddress from, int greetings) {
+    boolean staysFor(SessionMessage.Redirect redirect, ManagerAddress from, int greetings) {
         return greetings < MAX_GREETINGS
                 && (redirect.managers().isEmpty()
                         || redirect.managers().getFirst().nodeId().equals(from.nodeId())
@@ -64,7 +64,7 @@ final class ReconnectPolicy {
     /// Makes the named leader the next manager to try.
     ///
     /// @return whether to try it without a pause
-    boolean follow(Message.Redirect redirect) {
+    boolean follow(SessionMessage.Redirect redirect) {
         redirects++;
         if (redirect.managers().isEmpty()) {
             return false;

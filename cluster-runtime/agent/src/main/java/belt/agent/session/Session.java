@@ -2,8 +2,10 @@ package belt.agent.session;
 
 import belt.agent.timer.Timer;
 import belt.api.Message;
-import belt.api.Message.ManagerAddress;
-import belt.api.Message.TaskUpdate;
+import belt.api.SessionMessage;
+import belt.api.SessionMessage.ManagerAddress;
+import belt.api.TaskMessage;
+import belt.api.TaskMessage.TaskUpdate;
 import belt.model.TaskId;
 import belt.model.TaskStatus;
 import java.time.Duration;
@@ -218,7 +220,7 @@ public final class Session implements AutoCloseable {
             lock.unlock();
         }
         if (link != null) {
-            link.send(new Message.TaskUpdates(batch));
+            link.send(new TaskMessage.TaskUpdates(batch));
         }
     }
 
@@ -318,10 +320,10 @@ public final class Session implements AutoCloseable {
                 lock.unlock();
             }
             switch (message) {
-                case Message.Welcome welcome -> welcomed(welcome);
-                case Message.Redirect redirect -> redirected(redirect);
-                case Message.HeartbeatReply(var next) -> adopt(next);
-                case Message.Managers(var list) -> learn(list);
+                case SessionMessage.Welcome welcome -> welcomed(welcome);
+                case SessionMessage.Redirect redirect -> redirected(redirect);
+                case SessionMessage.HeartbeatReply(var next) -> adopt(next);
+                case SessionMessage.Managers(var list) -> learn(list);
                 case Message.Refusal(var code, var text) -> {
                     host.received(message);
                     if (!code.equals(Message.Refusal.NOT_SIGNED)) {
@@ -332,7 +334,7 @@ public final class Session implements AutoCloseable {
             }
         }
 
-        private void welcomed(Message.Welcome welcome) {
+        private void welcomed(SessionMessage.Welcome welcome) {
             lock.lock();
             try {
                 welcomed = true;
@@ -363,7 +365,7 @@ public final class Session implements AutoCloseable {
             }
         }
 
-        private void redirected(Message.Redirect redirect) {
+        private void redirected(SessionMessage.Redirect redirect) {
             learn(redirect.managers());
             boolean atOnce;
             lock.lock();
@@ -423,7 +425,7 @@ public final class Session implements AutoCloseable {
             if (dead) {
                 end("nothing was heard for " + Heartbeat.SILENT_PERIODS + " heartbeats");
             } else if (to != null) {
-                to.send(new Message.Heartbeat());
+                to.send(new SessionMessage.Heartbeat());
             }
         }
 

@@ -1,17 +1,18 @@
 package belt.agent.session;
 
 import belt.api.Message;
-import belt.api.Message.ManagerAddress;
+import belt.api.SessionMessage;
+import belt.api.SessionMessage.ManagerAddress;
 import java.util.List;
 
 /// The owner of a session. Called on the transport's threads, in the order of events on one stream, without any lock of
 /// the session; it must not block.
 public interface SessionHost {
     /// The greeting: the node's description and the current state of all its tasks.
-    Message.Hello hello();
+    SessionMessage.Hello hello();
 
     /// The session is open.
-    void connected(Message.Welcome welcome);
+    void connected(SessionMessage.Welcome welcome);
 
     /// A message that the session does not handle itself.
     void received(Message message);

@@ -2,7 +2,8 @@ package belt.agent.session;
 
 import belt.agent.timer.Timer;
 import belt.api.Message;
-import belt.api.Message.ManagerAddress;
+import belt.api.SessionMessage;
+import belt.api.SessionMessage.ManagerAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +34,7 @@ public final class StandbyLinks implements Connector {
     }
 
     /// Streams to other managers are closed.
-    public void keep(Message.Standby wanted) {
+    public void keep(SessionMessage.Standby wanted) {
         var surplus = new ArrayList<Link>();
         synchronized (this) {
             within = wanted.within();
@@ -52,7 +53,7 @@ public final class StandbyLinks implements Connector {
 
     /// Closes all: they were opened with a certificate that no longer counts, or the node ends.
     public void clear() {
-        keep(new Message.Standby(List.of(), Duration.ZERO));
+        keep(new SessionMessage.Standby(List.of(), Duration.ZERO));
     }
 
     private synchronized void plan(ManagerAddress manager) {

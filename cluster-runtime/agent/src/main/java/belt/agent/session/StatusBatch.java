@@ -1,6 +1,6 @@
 package belt.agent.session;
 
-import belt.api.Message.TaskUpdate;
+import belt.api.TaskMessage.TaskUpdate;
 import belt.model.TaskId;
 import belt.model.TaskStatus;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package belt.agent.spot;
 
 import belt.api.Message;
+import belt.api.SessionMessage;
 import belt.core.Deadline;
 import belt.core.json.JsonReader;
 import belt.core.spot.SpotLabels;
@@ -83,7 +84,7 @@ public final class SpotNotices implements AutoCloseable {
         }
     }
 
-    private void tell(Message.SpotNotice notice) {
+    private void tell(SessionMessage.SpotNotice notice) {
         if (!noticed) {
             LOG.warn("EC2 will {} this spot instance at {}", notice.action(), notice.at());
         }
@@ -91,7 +92,7 @@ public final class SpotNotices implements AutoCloseable {
         leader.accept(notice);
     }
 
-    private Optional<Message.SpotNotice> findNotice() throws IOException {
+    private Optional<SessionMessage.SpotNotice> findNotice() throws IOException {
         Answer answer = token.isEmpty() ? null : askForNotice();
         if (answer == null
                 || answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED) { // a token expires
@@ -122,11 +123,12 @@ public final class SpotNotices implements AutoCloseable {
         return answer.body();
     }
 
-    private static Message.SpotNotice parse(String text) throws IOException {
+    private static SessionMessage.SpotNotice parse(String text) throws IOException {
         try {
             if (JsonReader.parse(text) instanceof Map<?, ?> notice
                     && notice.get("action") instanceof String action) {
-                return new Message.SpotNotice(action, time(String.valueOf(notice.get("time"))));
+                return new SessionMessage.SpotNotice(
+                        action, time(String.valueOf(notice.get("time"))));
             }
         } catch (JsonReader.Malformed e) {
             throw new IOException("its notice is no JSON", e);

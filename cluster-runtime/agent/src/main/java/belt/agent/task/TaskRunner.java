@@ -1,7 +1,7 @@
 package belt.agent.task;
 
 import belt.agent.timer.Timer;
-import belt.api.Message.AssignedTask;
+import belt.api.TaskMessage.AssignedTask;
 import belt.core.BeltException;
 import belt.model.TaskId;
 import belt.model.TaskState;

@@ -1,9 +1,9 @@
 package belt.agent.task;
 
 import belt.agent.timer.Timer;
-import belt.api.Message.AssignedTask;
-import belt.api.Message.Assignments;
-import belt.api.Message.TaskUpdate;
+import belt.api.TaskMessage.AssignedTask;
+import belt.api.TaskMessage.Assignments;
+import belt.api.TaskMessage.TaskUpdate;
 import belt.core.BeltException;
 import belt.model.NodeDescription;
 import belt.model.ServiceId;

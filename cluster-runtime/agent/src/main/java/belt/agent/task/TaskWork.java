@@ -1,6 +1,6 @@
 package belt.agent.task;
 
-import belt.api.Message.AssignedTask;
+import belt.api.TaskMessage.AssignedTask;
 import belt.model.PortConfig;
 import belt.model.ServiceSpec;
 import belt.model.TaskId;

@@ -2,6 +2,7 @@ package belt.agent.usage;
 
 import belt.agent.task.RunningTask;
 import belt.api.Message;
+import belt.api.TaskMessage;
 import belt.core.Deadline;
 import belt.model.ServiceId;
 import belt.model.Usage;
@@ -39,19 +40,20 @@ public final class UsageReporter {
     }
 
     /// Returns at once.
-    public void measure(Message.MeasureUsage request) {
+    public void measure(TaskMessage.MeasureUsage request) {
         Thread.ofVirtual()
                 .name("usage")
                 .start(() -> {
                     try {
-                        leader.accept(new Message.UsageReport(request.number(), usages(request)));
+                        leader.accept(
+                                new TaskMessage.UsageReport(request.number(), usages(request)));
                     } catch (InterruptedException _) {
                         Thread.currentThread().interrupt();
                     }
                 });
     }
 
-    private List<Usage> usages(Message.MeasureUsage request) throws InterruptedException {
+    private List<Usage> usages(TaskMessage.MeasureUsage request) throws InterruptedException {
         Set<ServiceId> services = Set.copyOf(request.services());
         Instant latest = clock.instant().minus(request.minAge());
         Duration window =

@@ -1,7 +1,7 @@
 package belt.agent.volume;
 
 import belt.agent.problem.AgentProblem;
-import belt.api.Message;
+import belt.api.VolumeMessage;
 import belt.core.BeltException;
 import belt.model.LocalVolume;
 import belt.model.NodeId;
@@ -26,7 +26,7 @@ public final class ClaimReconciler {
     @FunctionalInterface
     public interface Leader {
         /// @throws BeltException.Unreachable if no leader replies
-        Message.VolumeClaims report(NodeVolumes volumes) throws InterruptedException;
+        VolumeMessage.VolumeClaims report(NodeVolumes volumes) throws InterruptedException;
     }
 
     /// The node's volumes and their claims at one moment.
@@ -35,7 +35,7 @@ public final class ClaimReconciler {
     public record Outcome(
             NodeId node,
             NodeVolumes held,
-            Message.VolumeClaims reply,
+            VolumeMessage.VolumeClaims reply,
             Map<String, String> failures) {
         /// As {@link belt.agent.task.VolumeCheck#verify}.
         public Set<String> verify(List<TaskVolume> volumes) {
@@ -108,7 +108,7 @@ public final class ClaimReconciler {
     public Outcome reconcile() throws InterruptedException {
         for (int round = 1; ; round++) {
             NodeVolumes held = disk.list();
-            Message.VolumeClaims reply = leader.report(held);
+            VolumeMessage.VolumeClaims reply = leader.report(held);
             var failures = new HashMap<String, String>();
             boolean changed = false;
             for (VolumeClaim claim : reply.claims()) {

@@ -4,6 +4,8 @@ import belt.agent.problem.AgentProblem;
 import belt.agent.task.VolumeCheck;
 import belt.agent.timer.Timer;
 import belt.api.Message;
+import belt.api.SessionMessage;
+import belt.api.VolumeMessage;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.model.NodeId;
@@ -38,7 +40,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
         OPEN
     }
 
-    private record Request(long number, CompletableFuture<Message.VolumeClaims> reply) {}
+    private record Request(long number, CompletableFuture<VolumeMessage.VolumeClaims> reply) {}
 
     private final Supplier<NodeId> node;
     private final @Nullable LocalVolumes disk;
@@ -73,7 +75,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
         }
     }
 
-    public void connected(Message.Welcome welcome) {
+    public void connected(SessionMessage.Welcome welcome) {
         session = welcome.acceptsVolumeReports() ? Session.OPEN : Session.OLDER_LEADER;
         changed();
     }
@@ -86,7 +88,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
         }
     }
 
-    public void received(Message.VolumeClaims reply) {
+    public void received(VolumeMessage.VolumeClaims reply) {
         Request request = open;
         if (request != null && request.number() == reply.number()) {
             request.reply().complete(reply);
@@ -96,15 +98,17 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
     }
 
     /// Does not block.
-    public void answer(Message.ListVolumes request) {
+    public void answer(VolumeMessage.ListVolumes request) {
         LocalVolumes volumes = disk;
         if (volumes == null) {
-            var _ = send.test(new Message.VolumeList(request.number(), NodeVolumes.NONE));
+            var _ = send.test(new VolumeMessage.VolumeList(request.number(), NodeVolumes.NONE));
         } else {
             inBackground(
                     volumes,
                     () ->
-                            send.test(new Message.VolumeList(request.number(), volumes.list()))
+                            send.test(
+                                            new VolumeMessage.VolumeList(
+                                                    request.number(), volumes.list()))
                                     && !isSettled(volumes));
         }
     }
@@ -116,7 +120,7 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
             return;
         }
         if (volumes == null) {
-            var _ = send.test(new Message.VolumeReport(0, NodeVolumes.NONE));
+            var _ = send.test(new VolumeMessage.VolumeReport(0, NodeVolumes.NONE));
         } else {
             inBackground(volumes, () -> true);
         }
@@ -161,11 +165,11 @@ public final class ClaimSync implements VolumeCheck, AutoCloseable {
         }
     }
 
-    private Message.VolumeClaims report(NodeVolumes volumes) throws InterruptedException {
+    private VolumeMessage.VolumeClaims report(NodeVolumes volumes) throws InterruptedException {
         var request = new Request(requests.incrementAndGet(), new CompletableFuture<>());
         open = request;
         if (session != Session.OPEN
-                || !send.test(new Message.VolumeReport(request.number(), volumes))) {
+                || !send.test(new VolumeMessage.VolumeReport(request.number(), volumes))) {
             throw noLeader();
         }
         try {

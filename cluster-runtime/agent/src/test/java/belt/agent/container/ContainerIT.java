@@ -279,7 +279,7 @@ class ContainerIT {
                                         new StartLimiter(16),
                                         timer))) {
             fresh.tasks.apply(
-                    new belt.api.Message.Assignments(true, List.of(), List.of(), List.of()));
+                    new belt.api.TaskMessage.Assignments(true, List.of(), List.of(), List.of()));
             Wait.until("swept", () -> docker().engine.find("web.1." + task).isEmpty());
         }
         node = newNode();

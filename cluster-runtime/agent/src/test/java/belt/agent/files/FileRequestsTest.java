@@ -3,8 +3,8 @@ package belt.agent.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.api.Message.FileReply;
-import belt.api.Message.FileRequest;
+import belt.api.TaskMessage.FileReply;
+import belt.api.TaskMessage.FileRequest;
 import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.model.TaskId;

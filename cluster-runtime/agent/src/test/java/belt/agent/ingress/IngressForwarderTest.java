@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.agent.testing.FakeTimer;
-import belt.api.Message.Backend;
-import belt.api.Message.IngressPort;
-import belt.api.Message.IngressTable;
+import belt.api.NetworkMessage.Backend;
+import belt.api.NetworkMessage.IngressPort;
+import belt.api.NetworkMessage.IngressTable;
 import belt.core.testkit.Ports;
 import belt.model.NodeId;
 import belt.model.Protocol;

@@ -7,7 +7,7 @@ import belt.agent.AgentState;
 import belt.agent.task.TaskJournal;
 import belt.agent.testing.FakeManagers;
 import belt.agent.testing.Specs;
-import belt.api.Message.ManagerAddress;
+import belt.api.SessionMessage.ManagerAddress;
 import belt.core.BeltException;
 import belt.model.TaskId;
 import belt.model.TaskState;

@@ -3,10 +3,10 @@ package belt.agent.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.api.AttachmentMessage.AttachReply;
+import belt.api.AttachmentMessage.AttachRequest;
+import belt.api.AttachmentMessage.FindNetwork;
 import belt.api.Message;
-import belt.api.Message.AttachReply;
-import belt.api.Message.AttachRequest;
-import belt.api.Message.FindNetwork;
 import belt.core.BeltException;
 import belt.model.AttachedContainer;
 import belt.model.NetworkAttachment;

@@ -2,9 +2,9 @@ package belt.agent.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message.MeshPort;
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.NetworkUpdate;
+import belt.api.NetworkMessage.MeshPort;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkUpdate;
 import belt.model.Meta;
 import belt.model.Network;
 import belt.model.NetworkSpec;

@@ -6,7 +6,9 @@ import belt.agent.testing.FakeManagers;
 import belt.agent.testing.FakeTimer;
 import belt.agent.testing.Specs;
 import belt.api.Message;
-import belt.api.Message.ManagerAddress;
+import belt.api.SessionMessage;
+import belt.api.SessionMessage.ManagerAddress;
+import belt.api.TaskMessage;
 import belt.model.EngineDescription;
 import belt.model.NodeDescription;
 import belt.model.Resources;
@@ -44,7 +46,7 @@ class SessionTest {
         final List<String> losses = new ArrayList<>();
 
         @Override
-        public Message.Hello hello() {
+        public SessionMessage.Hello hello() {
             var description =
                     new NodeDescription(
                             "node1",
@@ -53,11 +55,11 @@ class SessionTest {
                             new EngineDescription("", Map.of(), List.of()),
                             new NodeDescription.TlsInfo("", "", ""),
                             "0.1.0");
-            return new Message.Hello(1, 1, description, "127.0.0.1", List.of());
+            return new SessionMessage.Hello(1, 1, description, "127.0.0.1", List.of());
         }
 
         @Override
-        public void connected(Message.Welcome welcome) {
+        public void connected(SessionMessage.Welcome welcome) {
             received.add(welcome);
         }
 
@@ -77,8 +79,8 @@ class SessionTest {
         }
     }
 
-    private static Message.Welcome welcome() {
-        return new Message.Welcome(
+    private static SessionMessage.Welcome welcome() {
+        return new SessionMessage.Welcome(
                 1,
                 "session",
                 Duration.ofSeconds(5),
@@ -90,7 +92,7 @@ class SessionTest {
     private void welcomeAll() {
         managers.answer =
                 (stream, message) -> {
-                    if (message instanceof Message.Hello) {
+                    if (message instanceof SessionMessage.Hello) {
                         stream.say(welcome());
                     }
                 };
@@ -103,13 +105,14 @@ class SessionTest {
     @Test
     void greetsFirstAndStandsOnceWelcomed() {
         session.start();
-        assertThat(managers.latest().received).hasExactlyElementsOfTypes(Message.Hello.class);
+        assertThat(managers.latest().received)
+                .hasExactlyElementsOfTypes(SessionMessage.Hello.class);
         assertThat(session.connected()).isFalse();
 
         managers.latest().say(welcome());
 
         assertThat(session.connected()).isTrue();
-        assertThat(host.received).hasExactlyElementsOfTypes(Message.Welcome.class);
+        assertThat(host.received).hasExactlyElementsOfTypes(SessionMessage.Welcome.class);
     }
 
     @Test
@@ -122,7 +125,7 @@ class SessionTest {
         session.report(new TaskId("t2"), status(TaskState.FAILED));
         timer.pass(Session.WINDOW);
 
-        var updates = (Message.TaskUpdates) managers.latest().received.getLast();
+        var updates = (TaskMessage.TaskUpdates) managers.latest().received.getLast();
         assertThat(updates.updates())
                 .extracting(u -> u.status().state())
                 .containsExactly(TaskState.RUNNING, TaskState.FAILED);
@@ -132,11 +135,12 @@ class SessionTest {
     void followsARedirectAtOnce() {
         managers.answer =
                 (stream, message) -> {
-                    if (message instanceof Message.Hello) {
+                    if (message instanceof SessionMessage.Hello) {
                         stream.say(
                                 stream.manager.equals(FakeManagers.manager(3))
                                         ? welcome()
-                                        : new Message.Redirect(List.of(FakeManagers.manager(3))));
+                                        : new SessionMessage.Redirect(
+                                                List.of(FakeManagers.manager(3))));
                     }
                 };
         session.start();
@@ -151,8 +155,8 @@ class SessionTest {
     void managersThatSendEachOtherOurWayDoNotMakeUsRunInCircles() {
         managers.answer =
                 (stream, message) -> {
-                    if (message instanceof Message.Hello) {
-                        stream.say(new Message.Redirect(List.of(FakeManagers.manager(1))));
+                    if (message instanceof SessionMessage.Hello) {
+                        stream.say(new SessionMessage.Redirect(List.of(FakeManagers.manager(1))));
                     }
                 };
         session.start();
@@ -171,11 +175,12 @@ class SessionTest {
                 (stream, message) -> {
                     if (stream.manager.equals(killed)) {
                         stream.breakOff();
-                    } else if (message instanceof Message.Hello) {
+                    } else if (message instanceof SessionMessage.Hello) {
                         stream.say(
                                 elected.get()
                                         ? welcome()
-                                        : new Message.Redirect(List.of(killed, stream.manager)));
+                                        : new SessionMessage.Redirect(
+                                                List.of(killed, stream.manager)));
                     }
                 };
         managers.latest().breakOff();
@@ -212,7 +217,7 @@ class SessionTest {
                         stream.say(
                                 stream.manager.equals(first)
                                         ? welcome()
-                                        : new Message.Redirect(List.of(first)));
+                                        : new SessionMessage.Redirect(List.of(first)));
         managers.latest().breakOff();
         timer.pass(Duration.ofSeconds(1));
 
@@ -222,7 +227,8 @@ class SessionTest {
 
     @Test
     void staysWithALeaderThatDoesNotServeYet() {
-        managers.answer = (stream, _) -> stream.say(new Message.Redirect(List.of(stream.manager)));
+        managers.answer =
+                (stream, _) -> stream.say(new SessionMessage.Redirect(List.of(stream.manager)));
         session.start();
         timer.pass(Duration.ofSeconds(3));
 
@@ -241,9 +247,9 @@ class SessionTest {
                 (stream, message) -> {
                     if (stream.manager.equals(FakeManagers.manager(1))) {
                         stream.say(
-                                new Message.Redirect(
+                                new SessionMessage.Redirect(
                                         List.of(FakeManagers.manager(2), FakeManagers.manager(1))));
-                    } else if (message instanceof Message.Hello) {
+                    } else if (message instanceof SessionMessage.Hello) {
                         timer.after(Duration.ofSeconds(60), () -> stream.say(welcome()));
                     }
                 };
@@ -270,8 +276,8 @@ class SessionTest {
         assertThat(managers.streams).hasSize(2);
         assertThat(host.losses).containsExactly("connection reset");
         // the greeting includes the pending statuses
-        assertThat(managers.latest().received.getFirst()).isInstanceOf(Message.Hello.class);
-        assertThat(managers.latest().received).noneMatch(Message.TaskUpdates.class::isInstance);
+        assertThat(managers.latest().received.getFirst()).isInstanceOf(SessionMessage.Hello.class);
+        assertThat(managers.latest().received).noneMatch(TaskMessage.TaskUpdates.class::isInstance);
     }
 
     @Test
@@ -297,8 +303,12 @@ class SessionTest {
             var leads = new AtomicBoolean();
             cluster.answer =
                     (stream, message) -> {
-                        if (message instanceof Message.Hello && !lost.contains(stream.manager)) {
-                            stream.say(leads.get() ? welcome() : new Message.Redirect(List.of()));
+                        if (message instanceof SessionMessage.Hello
+                                && !lost.contains(stream.manager)) {
+                            stream.say(
+                                    leads.get()
+                                            ? welcome()
+                                            : new SessionMessage.Redirect(List.of()));
                         }
                     };
             var all = new ArrayList<>(lost);
@@ -330,7 +340,7 @@ class SessionTest {
         timer.pass(Duration.ofSeconds(11));
 
         assertThat(managers.latest().received)
-                .filteredOn(Message.Heartbeat.class::isInstance)
+                .filteredOn(SessionMessage.Heartbeat.class::isInstance)
                 .hasSize(2);
     }
 
@@ -350,8 +360,8 @@ class SessionTest {
         welcomeAll();
         session.start();
 
-        managers.latest().say(new Message.Managers(List.of(FakeManagers.manager(7))));
-        managers.latest().say(new Message.Managers(List.of()));
+        managers.latest().say(new SessionMessage.Managers(List.of(FakeManagers.manager(7))));
+        managers.latest().say(new SessionMessage.Managers(List.of()));
 
         assertThat(host.lists).last().isEqualTo(List.of(FakeManagers.manager(7)));
         assertThat(session.managers()).containsExactly(FakeManagers.manager(7));
@@ -367,6 +377,6 @@ class SessionTest {
 
         assertThat(managers.streams).hasSize(1);
         assertThat(managers.latest().closed).isTrue();
-        assertThat(session.send(new Message.Heartbeat())).isFalse();
+        assertThat(session.send(new SessionMessage.Heartbeat())).isFalse();
     }
 }

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.agent.testing.FakeManagers;
 import belt.agent.testing.FakeTimer;
 import belt.api.Message;
-import belt.api.Message.ManagerAddress;
+import belt.api.SessionMessage;
+import belt.api.SessionMessage.ManagerAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ class StandbyLinksTest {
 
     @BeforeEach
     void oneIdleStream() {
-        standby.keep(new Message.Standby(List.of(FOLLOWER), WITHIN));
+        standby.keep(new SessionMessage.Standby(List.of(FOLLOWER), WITHIN));
         assertThat(managers.streams).isEmpty();
         later();
         assertThat(managers.streams).hasSize(1);
@@ -54,7 +55,7 @@ class StandbyLinksTest {
     @Test
     void aSessionBeginsOnItAndEndsWithIt() {
         standby.connect(FOLLOWER, WITHIN, session);
-        managers.streams.getFirst().say(new Message.Heartbeat());
+        managers.streams.getFirst().say(new SessionMessage.Heartbeat());
         managers.streams.getFirst().breakOff();
         later();
 

@@ -3,6 +3,7 @@ package belt.agent.spot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.Message;
+import belt.api.SessionMessage;
 import belt.core.spot.MockMetadata;
 import java.io.IOException;
 import java.time.Instant;
@@ -30,7 +31,8 @@ class SpotNoticesTest {
             metadata.announce("{\"action\": \"stop\", \"time\": \"2026-05-04T10:02:00Z\"}");
             notices.poll();
             notices.poll();
-            var notice = new Message.SpotNotice("stop", Instant.parse("2026-05-04T10:02:00Z"));
+            var notice =
+                    new SessionMessage.SpotNotice("stop", Instant.parse("2026-05-04T10:02:00Z"));
             assertThat(told).containsExactly(notice, notice);
         }
     }

@@ -7,7 +7,7 @@ import belt.agent.testing.FakeExecutor;
 import belt.agent.testing.FakeTimer;
 import belt.agent.testing.Specs;
 import belt.agent.testing.Wait;
-import belt.api.Message;
+import belt.api.TaskMessage;
 import belt.core.BeltException;
 import belt.core.ClaimLabel;
 import belt.model.Mount;
@@ -87,11 +87,11 @@ class VolumeGateTest {
                         null);
         var id = new ServiceId(task);
         table.apply(
-                new Message.Assignments(
+                new TaskMessage.Assignments(
                         false,
-                        List.of(new Message.SpecDelivery(id, version, spec)),
+                        List.of(new TaskMessage.SpecDelivery(id, version, spec)),
                         List.of(
-                                new Message.AssignedTask(
+                                new TaskMessage.AssignedTask(
                                         new TaskId(task), id, version, 1, TaskState.RUNNING)),
                         List.of()));
     }
@@ -108,7 +108,7 @@ class VolumeGateTest {
         executor.box("old").slowStop = stop;
         if (leaderStopsIt) {
             table.apply(
-                    new Message.Assignments(
+                    new TaskMessage.Assignments(
                             false, List.of(), List.of(), List.of(new TaskId("old"))));
         }
         assign("new", service, 2, Map.of());

@@ -3,7 +3,8 @@ package belt.agent.testing;
 import belt.agent.files.FileRequests;
 import belt.agent.files.MemoryFiles;
 import belt.api.Message;
-import belt.api.Message.FileReply;
+import belt.api.TaskMessage;
+import belt.api.TaskMessage.FileReply;
 import belt.core.Bytes;
 import belt.model.TaskId;
 import java.io.IOException;
@@ -43,7 +44,7 @@ public final class FakeFiles implements AutoCloseable {
     }
 
     private boolean answer(Message message) {
-        if (away || !(message instanceof Message.FileRequest(var task, var id))) {
+        if (away || !(message instanceof TaskMessage.FileRequest(var task, var id))) {
             return false;
         }
         FileReply known = stored.get(id);

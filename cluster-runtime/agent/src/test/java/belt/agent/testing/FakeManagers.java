@@ -4,7 +4,7 @@ import belt.agent.session.Connector;
 import belt.agent.session.Link;
 import belt.agent.session.LinkListener;
 import belt.api.Message;
-import belt.api.Message.ManagerAddress;
+import belt.api.SessionMessage.ManagerAddress;
 import belt.model.NodeId;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import belt.agent.task.ResourceShares;
 import belt.agent.task.TaskFiles;
 import belt.agent.task.TaskJournal;
 import belt.agent.task.TaskWork;
-import belt.api.Message.AssignedTask;
+import belt.api.TaskMessage.AssignedTask;
 import belt.model.ContainerSpec;
 import belt.model.EndpointMode;
 import belt.model.EndpointSpec;

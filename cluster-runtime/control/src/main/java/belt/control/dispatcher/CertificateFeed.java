@@ -1,5 +1,6 @@
 package belt.control.dispatcher;
 
+import belt.api.CertificateMessage;
 import belt.api.Message;
 import belt.control.ca.ClusterTls;
 import belt.core.BeltException;
@@ -138,7 +139,7 @@ final class CertificateFeed {
         return store.read(view -> view.node(id))
                 .map(node ->
                         present.rotation() == null && wanted.hasIssued(node)
-                                ? new Message.TrustRoot(present.rootCertificate())
-                                : new Message.RenewCertificate());
+                                ? new CertificateMessage.TrustRoot(present.rootCertificate())
+                                : new CertificateMessage.RenewCertificate());
     }
 }

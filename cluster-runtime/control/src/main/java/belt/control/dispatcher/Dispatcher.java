@@ -1,7 +1,14 @@
 package belt.control.dispatcher;
 
+import belt.api.CertificateMessage;
+import belt.api.LogMessage;
 import belt.api.Message;
+import belt.api.NetworkMessage;
 import belt.api.Protocol;
+import belt.api.RoleMessage;
+import belt.api.SessionMessage;
+import belt.api.TaskMessage;
+import belt.api.VolumeMessage;
 import belt.control.volume.VolumeLocations;
 import belt.control.volume.VolumeReports;
 import belt.core.RandomId;
@@ -74,7 +81,7 @@ public final class Dispatcher implements AutoCloseable {
     private final Watch watch;
     private volatile boolean closed;
     private volatile int sessionCount;
-    private volatile Message.HeartbeatReply heartbeatReply;
+    private volatile SessionMessage.HeartbeatReply heartbeatReply;
 
     public Dispatcher(
             Store store,
@@ -98,7 +105,7 @@ public final class Dispatcher implements AutoCloseable {
         this.certificates = new CertificateFeed(store);
         this.standby = new StandbyOrders(store, managers);
         this.watch = store.watch(_ -> {});
-        this.heartbeatReply = new Message.HeartbeatReply(heartbeat());
+        this.heartbeatReply = new SessionMessage.HeartbeatReply(heartbeat());
         this.thread = Thread.ofPlatform().name("dispatcher").daemon(true).unstarted(this::loop);
     }
 
@@ -121,7 +128,7 @@ public final class Dispatcher implements AutoCloseable {
     /// takes so long that nodes would give their sessions up. The next tick notes them.
     public void received(NodeLink link, Message message) {
         inbox.add(new Event.Arrived(link, message, System.nanoTime()));
-        if (message instanceof Message.Heartbeat && welcomed.contains(link)) {
+        if (message instanceof SessionMessage.Heartbeat && welcomed.contains(link)) {
             link.send(heartbeatReply);
         } else {
             wake();
@@ -191,7 +198,7 @@ public final class Dispatcher implements AutoCloseable {
         ingress.publish();
         certificates.publish(sessions, System.nanoTime());
         Duration period = heartbeat();
-        heartbeatReply = new Message.HeartbeatReply(period);
+        heartbeatReply = new SessionMessage.HeartbeatReply(period);
         for (NodeId silent : liveness.check(System.nanoTime(), period)) {
             Session session = sessions.get(silent);
             if (session != null) { // a stream that packets reach again later would not greet again
@@ -259,7 +266,7 @@ public final class Dispatcher implements AutoCloseable {
             requestReports(volumes.possibleSuccessors());
         }
         if (managersChanged) {
-            var list = new Message.Managers(managers.managers());
+            var list = new SessionMessage.Managers(managers.managers());
             sessions.values().forEach(session -> session.link.send(list));
             standby.managersChanged(sessions.values());
         }
@@ -269,7 +276,7 @@ public final class Dispatcher implements AutoCloseable {
         for (NodeId node : nodes) {
             Session session = sessions.get(node);
             if (session != null) {
-                session.link.send(new Message.ClaimsChanged());
+                session.link.send(new VolumeMessage.ClaimsChanged());
             }
         }
     }
@@ -278,7 +285,7 @@ public final class Dispatcher implements AutoCloseable {
     private void revokedChanged(@Nullable Cluster before, Cluster after) {
         List<String> revoked = after.revokedOperators();
         if (before != null && !before.revokedOperators().equals(revoked)) {
-            var list = new Message.RevokedOperators(revoked);
+            var list = new CertificateMessage.RevokedOperators(revoked);
             sessions.values().forEach(session -> session.link.send(list));
         }
     }
@@ -321,7 +328,8 @@ public final class Dispatcher implements AutoCloseable {
             liveness.forget(before.id());
             if (session != null) {
                 disconnected(session);
-                session.link.send(new Message.Removed(NodeLiveness.removedText(before.id())));
+                session.link.send(
+                        new SessionMessage.Removed(NodeLiveness.removedText(before.id())));
                 session.link.close();
             }
             return before.manager() != null;
@@ -335,7 +343,7 @@ public final class Dispatcher implements AutoCloseable {
                             || before.spec().role() != after.spec().role()
                             || before.role() != after.role();
             if (session != null && wishChanged) {
-                session.link.send(new Message.RoleChange(after.spec().role()));
+                session.link.send(new RoleMessage.RoleChange(after.spec().role()));
             }
         }
         return before != null
@@ -370,7 +378,7 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     private void handle(NodeLink link, Message message, long atNanos) {
-        if (message instanceof Message.Hello hello) {
+        if (message instanceof SessionMessage.Hello hello) {
             hello(link, hello);
             return;
         }
@@ -380,19 +388,20 @@ public final class Dispatcher implements AutoCloseable {
             return;
         }
         liveness.seen(
-                link.nodeId(), message instanceof Message.Heartbeat ? atNanos : System.nanoTime());
+                link.nodeId(),
+                message instanceof SessionMessage.Heartbeat ? atNanos : System.nanoTime());
         switch (message) {
-            case Message.Heartbeat _ -> {} // answered on arrival
-            case Message.TaskUpdates(var updates) -> intake.take(link.nodeId(), updates);
-            case Message.Leaving _ -> liveness.leave(link.nodeId());
-            case Message.LogChunk chunk -> logs.chunk(link.nodeId(), chunk);
-            case Message.LogEnd end -> logs.end(link.nodeId(), end);
-            case Message.FileRequest request -> link.send(files.answer(link.nodeId(), request));
-            case Message.VolumeReport report ->
+            case SessionMessage.Heartbeat _ -> {} // answered on arrival
+            case TaskMessage.TaskUpdates(var updates) -> intake.take(link.nodeId(), updates);
+            case SessionMessage.Leaving _ -> liveness.leave(link.nodeId());
+            case LogMessage.LogChunk chunk -> logs.chunk(link.nodeId(), chunk);
+            case LogMessage.LogEnd end -> logs.end(link.nodeId(), end);
+            case TaskMessage.FileRequest request -> link.send(files.answer(link.nodeId(), request));
+            case VolumeMessage.VolumeReport report ->
                     volumes.receive(link.nodeId(), report).thenAccept(link::send);
-            case Message.FindAddresses question -> networks.find(session, question);
-            case Message.FindName question -> link.send(networks.find(session, question));
-            case Message.NetworksApplied(var revision) -> session.appliedRevision = revision;
+            case NetworkMessage.FindAddresses question -> networks.find(session, question);
+            case NetworkMessage.FindName question -> link.send(networks.find(session, question));
+            case NetworkMessage.NetworksApplied(var revision) -> session.appliedRevision = revision;
             default ->
                     LOG.debug(
                             "node {} sent an unexpected message: {}",
@@ -401,11 +410,11 @@ public final class Dispatcher implements AutoCloseable {
         }
     }
 
-    private void hello(NodeLink link, Message.Hello hello) {
+    private void hello(NodeLink link, SessionMessage.Hello hello) {
         NodeId id = link.nodeId();
         Node node = store.read(view -> view.node(id)).orElse(null);
         if (node == null) {
-            link.send(new Message.Removed(NodeLiveness.removedText(id)));
+            link.send(new SessionMessage.Removed(NodeLiveness.removedText(id)));
             link.close();
             return;
         }
@@ -438,7 +447,7 @@ public final class Dispatcher implements AutoCloseable {
         welcomed.add(link);
         int version = Math.min(hello.newest(), Protocol.VERSION);
         link.send(
-                new Message.Welcome(
+                new SessionMessage.Welcome(
                         version,
                         RandomId.next(),
                         heartbeat(),
@@ -446,7 +455,7 @@ public final class Dispatcher implements AutoCloseable {
                         managers.managers(),
                         true));
         if (hello.description().knowsOperators()) {
-            link.send(new Message.RevokedOperators(revokedOperators()));
+            link.send(new CertificateMessage.RevokedOperators(revokedOperators()));
         }
         liveness.connected(node, hello, link, System.nanoTime());
         intake.take(id, hello.tasks());

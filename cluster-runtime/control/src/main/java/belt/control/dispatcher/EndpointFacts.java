@@ -1,12 +1,12 @@
 package belt.control.dispatcher;
 
-import belt.api.Message.Backend;
-import belt.api.Message.Endpoint;
-import belt.api.Message.EndpointKey;
-import belt.api.Message.Gateway;
-import belt.api.Message.MeshPort;
-import belt.api.Message.NetworkService;
-import belt.api.Message.ServiceKey;
+import belt.api.NetworkMessage.Backend;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.EndpointKey;
+import belt.api.NetworkMessage.Gateway;
+import belt.api.NetworkMessage.MeshPort;
+import belt.api.NetworkMessage.NetworkService;
+import belt.api.NetworkMessage.ServiceKey;
 import belt.model.AttachedContainer;
 import belt.model.EndpointSpec;
 import belt.model.Network;

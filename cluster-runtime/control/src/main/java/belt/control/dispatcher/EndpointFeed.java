@@ -1,9 +1,9 @@
 package belt.control.dispatcher;
 
-import belt.api.Message;
-import belt.api.Message.Endpoint;
-import belt.api.Message.EndpointKey;
-import belt.api.Message.Gateway;
+import belt.api.NetworkMessage;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.EndpointKey;
+import belt.api.NetworkMessage.Gateway;
 import belt.model.Network;
 import belt.model.NetworkAttachment;
 import belt.model.NetworkSpec;
@@ -233,7 +233,7 @@ final class EndpointFeed {
     // ---- large services ----
 
     /// Answers with the next update.
-    void find(Session session, Message.FindAddresses question) {
+    void find(Session session, NetworkMessage.FindAddresses question) {
         PartialNetwork part = partial.get(question.network());
         if (part == null) {
             return;
@@ -244,9 +244,9 @@ final class EndpointFeed {
         }
     }
 
-    Message.FoundName find(Session session, Message.FindName question) {
+    NetworkMessage.FoundName find(Session session, NetworkMessage.FindName question) {
         PartialNetwork part = partial.get(question.network());
-        return new Message.FoundName(
+        return new NetworkMessage.FoundName(
                 question.number(),
                 part == null ? List.of() : part.resolve(session.nodeNumber, question.name()));
     }

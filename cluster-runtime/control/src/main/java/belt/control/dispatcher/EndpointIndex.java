@@ -1,6 +1,6 @@
 package belt.control.dispatcher;
 
-import belt.api.Message.Endpoint;
+import belt.api.NetworkMessage.Endpoint;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package belt.control.dispatcher;
 
-import belt.api.Message.FileReply;
-import belt.api.Message.FileRequest;
+import belt.api.TaskMessage.FileReply;
+import belt.api.TaskMessage.FileRequest;
 import belt.core.BeltException;
 import belt.core.Bytes;
 import belt.model.Cluster;

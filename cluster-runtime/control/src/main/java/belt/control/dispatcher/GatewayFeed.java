@@ -1,6 +1,6 @@
 package belt.control.dispatcher;
 
-import belt.api.Message.Gateway;
+import belt.api.NetworkMessage.Gateway;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;

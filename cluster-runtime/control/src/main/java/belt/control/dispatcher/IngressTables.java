@@ -1,6 +1,6 @@
 package belt.control.dispatcher;
 
-import belt.api.Message;
+import belt.api.NetworkMessage;
 import belt.model.Node;
 import belt.model.PortConfig;
 import belt.model.PublishMode;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class IngressTables {
     private final Store store;
     private final Set<Session> sessions = new LinkedHashSet<>();
-    private Message.IngressTable last = new Message.IngressTable(List.of());
+    private NetworkMessage.IngressTable last = new NetworkMessage.IngressTable(List.of());
     private boolean dirty = true;
 
     IngressTables(Store store) {
@@ -57,20 +57,20 @@ final class IngressTables {
             return;
         }
         dirty = false;
-        Message.IngressTable table = store.read(IngressTables::table);
+        NetworkMessage.IngressTable table = store.read(IngressTables::table);
         if (!table.equals(last)) {
             last = table;
             sessions.forEach(session -> session.link.send(table));
         }
     }
 
-    static Message.IngressTable table(View view) {
-        var ports = new ArrayList<Message.IngressPort>();
+    static NetworkMessage.IngressTable table(View view) {
+        var ports = new ArrayList<NetworkMessage.IngressPort>();
         for (Service service : view.services()) {
             for (PortConfig port : service.ports()) {
                 if (port.mode() == PublishMode.INGRESS && port.published() != 0) {
                     ports.add(
-                            new Message.IngressPort(
+                            new NetworkMessage.IngressPort(
                                     port.published(),
                                     port.protocol(),
                                     service.id(),
@@ -79,13 +79,14 @@ final class IngressTables {
             }
         }
         ports.sort(
-                Comparator.comparingInt(Message.IngressPort::published)
+                Comparator.comparingInt(NetworkMessage.IngressPort::published)
                         .thenComparing(p -> p.protocol()));
-        return new Message.IngressTable(ports);
+        return new NetworkMessage.IngressTable(ports);
     }
 
-    private static List<Message.Backend> backends(Service service, PortConfig port, View view) {
-        var backends = new ArrayList<Message.Backend>();
+    private static List<NetworkMessage.Backend> backends(
+            Service service, PortConfig port, View view) {
+        var backends = new ArrayList<NetworkMessage.Backend>();
         for (Task task : view.tasksOf(service.id())) {
             Node node = task.nodeId() == null ? null : view.node(task.nodeId()).orElse(null);
             if (node == null || !EndpointFacts.serves(task, node)) {
@@ -98,13 +99,13 @@ final class IngressTables {
                             : EndpointFacts.openPort(task, port);
             open.ifPresent(each ->
                     backends.add(
-                            new Message.Backend(
+                            new NetworkMessage.Backend(
                                     task.id(),
                                     node.id(),
                                     node.status().address(),
                                     each.published())));
         }
-        backends.sort(Comparator.comparing(Message.Backend::taskId));
+        backends.sort(Comparator.comparing(NetworkMessage.Backend::taskId));
         return backends;
     }
 }

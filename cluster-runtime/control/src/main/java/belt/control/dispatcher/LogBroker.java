@@ -1,6 +1,6 @@
 package belt.control.dispatcher;
 
-import belt.api.Message;
+import belt.api.LogMessage;
 import belt.model.NodeId;
 import belt.model.TaskId;
 import java.time.Instant;
@@ -86,7 +86,7 @@ public final class LogBroker {
         });
         reachable.forEach((node, link) ->
                 link.send(
-                        new Message.LogSubscribe(
+                        new LogMessage.LogSubscribe(
                                 number,
                                 tasks.getOrDefault(node, List.of()),
                                 spec.follow(),
@@ -105,7 +105,7 @@ public final class LogBroker {
             subscription.open.forEach(node -> {
                 NodeLink link = links.get(node);
                 if (link != null) {
-                    link.send(new Message.LogUnsubscribe(number));
+                    link.send(new LogMessage.LogUnsubscribe(number));
                 }
             });
         }
@@ -123,14 +123,14 @@ public final class LogBroker {
         subscriptions.forEach((number, _) -> finish(number, node, "node " + node + " went away"));
     }
 
-    void chunk(NodeId node, Message.LogChunk chunk) {
+    void chunk(NodeId node, LogMessage.LogChunk chunk) {
         Subscription subscription = subscriptions.get(chunk.subscription());
         if (subscription != null && subscription.open.contains(node)) {
             subscription.sink.chunk(node, chunk.task(), chunk.stream(), chunk.data().toArray());
         }
     }
 
-    void end(NodeId node, Message.LogEnd end) {
+    void end(NodeId node, LogMessage.LogEnd end) {
         finish(end.subscription(), node, end.error());
     }
 

@@ -1,6 +1,6 @@
 package belt.control.dispatcher;
 
-import belt.api.Message.ManagerAddress;
+import belt.api.SessionMessage.ManagerAddress;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.store.Store;

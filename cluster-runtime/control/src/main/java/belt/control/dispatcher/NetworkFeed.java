@@ -1,8 +1,8 @@
 package belt.control.dispatcher;
 
-import belt.api.Message;
-import belt.api.Message.Endpoint;
-import belt.api.Message.EndpointKey;
+import belt.api.NetworkMessage;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.EndpointKey;
 import belt.model.AttachedContainer;
 import belt.model.Cluster;
 import belt.model.Network;
@@ -170,11 +170,11 @@ final class NetworkFeed implements EndpointFeed.Networks {
     }
 
     /// Answers with the next update.
-    void find(Session session, Message.FindAddresses question) {
+    void find(Session session, NetworkMessage.FindAddresses question) {
         endpoints.find(session, question);
     }
 
-    Message.FoundName find(Session session, Message.FindName question) {
+    NetworkMessage.FoundName find(Session session, NetworkMessage.FindName question) {
         return endpoints.find(session, question);
     }
 

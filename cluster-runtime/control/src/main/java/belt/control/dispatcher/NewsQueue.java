@@ -1,6 +1,6 @@
 package belt.control.dispatcher;
 
-import belt.api.Message;
+import belt.api.TaskMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,7 +73,7 @@ final class NewsQueue {
     private void send(Session session, long nowNanos) {
         session.queued = false;
         boolean sent = networks.test(session); // before the tasks that need them
-        Message.Assignments news = session.takeNews();
+        TaskMessage.Assignments news = session.takeNews();
         if (news != null) {
             session.link.send(news);
         }

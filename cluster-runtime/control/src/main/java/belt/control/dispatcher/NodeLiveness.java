@@ -1,6 +1,6 @@
 package belt.control.dispatcher;
 
-import belt.api.Message;
+import belt.api.SessionMessage;
 import belt.model.Membership;
 import belt.model.Node;
 import belt.model.NodeId;
@@ -113,7 +113,7 @@ final class NodeLiveness {
 
     /// Handles the first message of a session. The node is READY once its changes are in the log; if they cannot be
     /// written, the stream is closed and the node reconnects.
-    void connected(Node node, Message.Hello hello, NodeLink link, long nowNanos) {
+    void connected(Node node, SessionMessage.Hello hello, NodeLink link, long nowNanos) {
         if (awaited.contains(node.id())) {
             lastArrival = nowNanos;
         }

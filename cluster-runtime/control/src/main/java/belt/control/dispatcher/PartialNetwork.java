@@ -1,7 +1,7 @@
 package belt.control.dispatcher;
 
-import belt.api.Message.Endpoint;
-import belt.api.Message.EndpointKey;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.EndpointKey;
 import belt.model.ServiceId;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,16 +1,16 @@
 package belt.control.dispatcher;
 
-import belt.api.Message.Endpoint;
-import belt.api.Message.EndpointKey;
-import belt.api.Message.Gateway;
-import belt.api.Message.MeshPort;
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.NetworkService;
-import belt.api.Message.NetworkUpdate;
-import belt.api.Message.ServiceKey;
-import belt.api.Message.ServingChange;
-import belt.api.Message.ServingChange.To;
-import belt.api.Message.SitePeer;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.EndpointKey;
+import belt.api.NetworkMessage.Gateway;
+import belt.api.NetworkMessage.MeshPort;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkService;
+import belt.api.NetworkMessage.NetworkUpdate;
+import belt.api.NetworkMessage.ServiceKey;
+import belt.api.NetworkMessage.ServingChange;
+import belt.api.NetworkMessage.ServingChange.To;
+import belt.api.NetworkMessage.SitePeer;
 import belt.model.Protocol;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package belt.control.dispatcher;
 
-import belt.api.Message.MeshPort;
-import belt.api.Message.NetworkService;
-import belt.api.Message.ServiceKey;
+import belt.api.NetworkMessage.MeshPort;
+import belt.api.NetworkMessage.NetworkService;
+import belt.api.NetworkMessage.ServiceKey;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.store.View;

@@ -1,6 +1,6 @@
 package belt.control.dispatcher;
 
-import belt.api.Message.Endpoint;
+import belt.api.NetworkMessage.Endpoint;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package belt.control.dispatcher;
 
-import belt.api.Message;
+import belt.api.TaskMessage;
 import belt.model.Cluster;
 import belt.model.LogDriver;
 import belt.model.ServiceId;
@@ -24,8 +24,8 @@ final class Session {
     final NodeLink link;
     private final Map<TaskId, TaskState> sent = new HashMap<>();
     private final Map<SpecKey, ServiceSpec> sentSpecs = new HashMap<>();
-    private Map<TaskId, Message.AssignedTask> tasks = new LinkedHashMap<>();
-    private final List<Message.SpecDelivery> specs = new ArrayList<>();
+    private Map<TaskId, TaskMessage.AssignedTask> tasks = new LinkedHashMap<>();
+    private final List<TaskMessage.SpecDelivery> specs = new ArrayList<>();
     private final List<TaskId> removed = new ArrayList<>();
     private boolean full;
 
@@ -86,12 +86,12 @@ final class Session {
         ServiceSpec spec = withClusterDefaults(stored, view.cluster());
         // credentials and the cluster's defaults change without a new version
         if (!spec.equals(sentSpecs.put(new SpecKey(task.serviceId(), task.specVersion()), spec))) {
-            specs.add(new Message.SpecDelivery(task.serviceId(), task.specVersion(), spec));
+            specs.add(new TaskMessage.SpecDelivery(task.serviceId(), task.specVersion(), spec));
         }
         sent.put(task.id(), task.desired());
         tasks.put(
                 task.id(),
-                new Message.AssignedTask(
+                new TaskMessage.AssignedTask(
                         task.id(),
                         task.serviceId(),
                         task.specVersion(),
@@ -124,11 +124,11 @@ final class Session {
     }
 
     /// Returns and clears what is to be sent now; null if there is nothing.
-    Message.@Nullable Assignments takeNews() {
+    TaskMessage.@Nullable Assignments takeNews() {
         if (!hasNews()) {
             return null;
         }
-        var news = new Message.Assignments(full, specs, List.copyOf(tasks.values()), removed);
+        var news = new TaskMessage.Assignments(full, specs, List.copyOf(tasks.values()), removed);
         full = false;
         specs.clear();
         tasks = new LinkedHashMap<>();

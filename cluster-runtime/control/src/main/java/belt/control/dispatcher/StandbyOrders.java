@@ -1,6 +1,6 @@
 package belt.control.dispatcher;
 
-import belt.api.Message;
+import belt.api.SessionMessage;
 import belt.store.Store;
 import java.time.Duration;
 import java.util.Collection;
@@ -42,8 +42,9 @@ final class StandbyOrders {
 
     private void tell(Collection<Session> sessions) {
         int nodes = store.read(view -> view.nodes().size());
-        List<Message.ManagerAddress> followers = managers.managers().stream().skip(1).toList();
-        var order = new Message.Standby(followers, PER_NODE.multipliedBy(nodes));
+        List<SessionMessage.ManagerAddress> followers =
+                managers.managers().stream().skip(1).toList();
+        var order = new SessionMessage.Standby(followers, PER_NODE.multipliedBy(nodes));
         sessions.forEach(session -> session.link.send(order));
     }
 }

@@ -1,6 +1,6 @@
 package belt.control.dispatcher;
 
-import belt.api.Message.TaskUpdate;
+import belt.api.TaskMessage.TaskUpdate;
 import belt.model.NodeId;
 import belt.model.Task;
 import belt.model.TaskState;

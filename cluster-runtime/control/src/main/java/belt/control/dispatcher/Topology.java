@@ -1,7 +1,7 @@
 package belt.control.dispatcher;
 
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.SitePeer;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.SitePeer;
 import belt.model.Network;
 import belt.model.Node;
 import belt.model.NodeDescription;

@@ -1,6 +1,6 @@
 package belt.control.dispatcher;
 
-import belt.api.Message;
+import belt.api.VolumeMessage;
 import belt.core.RandomId;
 import belt.model.NodeId;
 import belt.model.NodeVolumes;
@@ -42,7 +42,7 @@ public final class VolumeSurveys {
         links.remove(link.nodeId(), link);
     }
 
-    public void received(NodeId node, Message.VolumeList answer) {
+    public void received(NodeId node, VolumeMessage.VolumeList answer) {
         Consumer<NodeVolumes> waiting = open.remove(new Question(answer.number(), node));
         if (waiting != null) {
             waiting.accept(answer.volumes());
@@ -71,7 +71,7 @@ public final class VolumeSurveys {
                             answers.put(link.nodeId(), held);
                             missing.countDown();
                         });
-                link.send(new Message.ListVolumes(number));
+                link.send(new VolumeMessage.ListVolumes(number));
             }
             boolean _ = missing.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             return Map.copyOf(answers);

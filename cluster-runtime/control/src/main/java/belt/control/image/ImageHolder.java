@@ -1,6 +1,6 @@
 package belt.control.image;
 
-import belt.api.Message;
+import belt.api.ImageMessage;
 import belt.control.dispatcher.NodeLink;
 import belt.model.ImageSummary;
 import belt.model.NodeId;
@@ -31,13 +31,14 @@ final class ImageHolder {
     final Map<String, Instant> ordered = new HashMap<>();
 
     private final Map<String, ImageSummary> held = new HashMap<>();
-    private Message.ImageReport report = new Message.ImageReport("", 0, List.of(), List.of());
+    private ImageMessage.ImageReport report =
+            new ImageMessage.ImageReport("", 0, List.of(), List.of());
 
     ImageHolder(NodeLink link) {
         this.link = link;
     }
 
-    void reported(Message.ImageReport latest) {
+    void reported(ImageMessage.ImageReport latest) {
         report = latest;
         held.clear();
         latest.held().stream()
@@ -51,7 +52,7 @@ final class ImageHolder {
         return link.nodeId();
     }
 
-    Message.ImageReport report() {
+    ImageMessage.ImageReport report() {
         return report;
     }
 

@@ -1,7 +1,6 @@
 package belt.control.image;
 
 import belt.api.ImageMessage;
-import belt.api.Message;
 import belt.control.dispatcher.NodeLink;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
@@ -57,9 +56,9 @@ final class ImageRouting {
                                         ? known
                                         : new ImageHolder(link));
         switch (message) {
-            case Message.ImageReport report -> node.reported(report);
-            case Message.FindImage request -> link.send(source(view, node, request));
-            case Message.ListImages(long number, String name) -> {
+            case ImageMessage.ImageReport report -> node.reported(report);
+            case ImageMessage.FindImage request -> link.send(source(view, node, request));
+            case ImageMessage.ListImages(long number, String name) -> {
                 List<ImageStatus> images =
                         new ImageCatalog(holders.values(), view)
                                 .list().stream()
@@ -70,9 +69,9 @@ final class ImageRouting {
                                                                 .anyMatch(tag ->
                                                                         tag.name().equals(name)))
                                         .toList();
-                link.send(new Message.ImageList(number, images, isComplete(view)));
+                link.send(new ImageMessage.ImageList(number, images, isComplete(view)));
             }
-            case Message.ListUsedImages(long number) -> {
+            case ImageMessage.ListUsedImages(long number) -> {
                 if (isComplete(view)) { // without an answer a node removes nothing
                     var catalog = new ImageCatalog(holders.values(), view);
                     var used = new ArrayList<>(catalog.references());
@@ -80,7 +79,7 @@ final class ImageRouting {
                     if (node.isManager(view)) {
                         used.addAll(catalog.pushed());
                     }
-                    link.send(new Message.UsedImages(number, used));
+                    link.send(new ImageMessage.UsedImages(number, used));
                 }
             }
         }
@@ -100,7 +99,8 @@ final class ImageRouting {
                         .allMatch(node -> holders.containsKey(node.id()));
     }
 
-    private Message.ImageSource source(View view, ImageHolder asking, Message.FindImage request) {
+    private ImageMessage.ImageSource source(
+            View view, ImageHolder asking, ImageMessage.FindImage request) {
         String digest = request.digest();
         Instant now = clock.instant();
         asking.incoming.remove(digest);
@@ -132,7 +132,7 @@ final class ImageRouting {
                                         .thenComparing(each -> each.isManager(view)))
                         .orElse(null);
         if (source == null) {
-            return new Message.ImageSource(
+            return new ImageMessage.ImageSource(
                     request.number(),
                     null,
                     "",
@@ -141,7 +141,7 @@ final class ImageRouting {
         }
         source.sent.merge(digest, 1, Integer::sum);
         asking.incoming.put(digest, new ImageHolder.Transfer(source.id(), now));
-        return new Message.ImageSource(
+        return new ImageMessage.ImageSource(
                 request.number(),
                 source.id(),
                 source.report().host(),
@@ -151,7 +151,7 @@ final class ImageRouting {
 
     /// Every node reaches the managers; workers are reached only within their site.
     private static boolean reaches(
-            View view, ImageHolder asking, ImageHolder source, Message.FindImage request) {
+            View view, ImageHolder asking, ImageHolder source, ImageMessage.FindImage request) {
         if (source.id().equals(asking.id()) || request.failed().contains(source.id())) {
             return false;
         }
@@ -198,7 +198,7 @@ final class ImageRouting {
                 .isPresent()) {
             keeper.ordered.remove(image.digest());
         } else if (keeper.ordered.putIfAbsent(image.digest(), now) == null) {
-            keeper.link.send(new Message.KeepImage(image));
+            keeper.link.send(new ImageMessage.KeepImage(image));
         }
     }
 }

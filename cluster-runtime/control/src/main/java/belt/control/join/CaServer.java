@@ -1,7 +1,10 @@
 package belt.control.join;
 
+import belt.api.CertificateMessage;
+import belt.api.JoinMessage;
 import belt.api.Message;
 import belt.api.Protocol;
+import belt.api.SessionMessage;
 import belt.control.ca.CaLoader;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.core.BeltException;
@@ -68,7 +71,7 @@ public final class CaServer {
     /// Answers an unauthenticated peer that requests the root certificate.
     public Message root() {
         return findCluster()
-                .<Message>map(cluster -> new Message.RootReply(cluster.rootCertificate()))
+                .<Message>map(cluster -> new JoinMessage.RootReply(cluster.rootCertificate()))
                 .orElseGet(
                         () -> new Message.Refusal("not-ready", "this node is not a swarm manager"));
     }
@@ -76,7 +79,8 @@ public final class CaServer {
     /// Answers an unauthenticated peer that requests to join; only on the leader.
     ///
     /// @param remoteAddress the remote address of the peer's stream, for the log
-    public CompletableFuture<JoinAnswer> join(Message.JoinRequest request, String remoteAddress) {
+    public CompletableFuture<JoinAnswer> join(
+            JoinMessage.JoinRequest request, String remoteAddress) {
         Cluster cluster = findCluster().orElse(null);
         if (cluster == null) {
             return done(new Message.Refusal("not-ready", "this node is not a swarm manager"));
@@ -109,7 +113,7 @@ public final class CaServer {
     }
 
     private CompletableFuture<JoinAnswer> letIn(
-            Cluster cluster, Role role, Message.JoinRequest request) {
+            Cluster cluster, Role role, JoinMessage.JoinRequest request) {
         Optional<Node> former = findFormer(cluster, request);
         if (former.isPresent() && !isWorker(former.get())) {
             return demote(former.get())
@@ -160,7 +164,7 @@ public final class CaServer {
 
     /// The record of a node that left and returns: it keeps its id and labels. A node that is still a member is
     /// another machine with a copy of its files, which joins as a new node.
-    private Optional<Node> findFormer(Cluster cluster, Message.JoinRequest request) {
+    private Optional<Node> findFormer(Cluster cluster, JoinMessage.JoinRequest request) {
         if (request.former().isEmpty()) {
             return Optional.empty();
         }
@@ -203,11 +207,12 @@ public final class CaServer {
     }
 
     /// Signs a member's new key, with its desired role.
-    public Message renew(NodeId id, Message.RenewRequest request) {
+    public Message renew(NodeId id, CertificateMessage.RenewRequest request) {
         Cluster cluster = findCluster().orElse(null);
         Node node = store.read(view -> view.node(id)).orElse(null);
         if (cluster == null || node == null) {
-            return new Message.Removed("Permission denied: node " + id + " was removed from swarm");
+            return new SessionMessage.Removed(
+                    "Permission denied: node " + id + " was removed from swarm");
         }
         // A member of the Raft group keeps its manager certificate until it has left the group,
         // which needs its vote. One that was promoted a moment ago may not be recorded yet.
@@ -217,7 +222,7 @@ public final class CaServer {
             var issued =
                     certificateSigner.sign(
                             cluster, role, id, request.request(), node.status().address());
-            return new Message.RenewReply(
+            return new CertificateMessage.RenewReply(
                     issued.pem(),
                     certificateSigner.trustedRoots(cluster),
                     role,

@@ -1,6 +1,8 @@
 package belt.control.join;
 
+import belt.api.JoinMessage;
 import belt.api.Message;
+import belt.api.SessionMessage;
 import belt.control.ca.CaLoader;
 import belt.core.BeltException;
 import belt.core.Secret;
@@ -49,13 +51,13 @@ final class CertificateSigner {
             Cluster cluster,
             Role role,
             NodeId id,
-            Message.JoinRequest request,
-            List<Message.ManagerAddress> managers,
+            JoinMessage.JoinRequest request,
+            List<SessionMessage.ManagerAddress> managers,
             Secret logKey) {
         try {
             var issued = sign(cluster, role, id, request.request(), request.address());
             var reply =
-                    new Message.JoinReply(
+                    new JoinMessage.JoinReply(
                             id,
                             cluster.id(),
                             role,

@@ -1,5 +1,6 @@
 package belt.control.join;
 
+import belt.api.JoinMessage;
 import belt.api.Message;
 import belt.pki.Member;
 import java.security.PublicKey;
@@ -13,7 +14,7 @@ public sealed interface JoinAnswer {
     ///
     /// @param member as the certificate names it
     /// @param key the one that the certificate is for
-    record Admitted(Message.JoinReply message, Member member, PublicKey key)
+    record Admitted(JoinMessage.JoinReply message, Member member, PublicKey key)
             implements JoinAnswer {}
 
     /// The node is refused, or has to ask again.

@@ -1,6 +1,6 @@
 package belt.control.join;
 
-import belt.api.Message;
+import belt.api.JoinMessage;
 import belt.model.Cluster;
 import belt.model.EngineDescription;
 import belt.model.Membership;
@@ -26,7 +26,7 @@ final class JoiningNode {
 
     /// @param tls of the certificate that it gets
     static Node accepted(
-            NodeId id, Role role, Message.JoinRequest request, Cluster cluster, TlsInfo tls) {
+            NodeId id, Role role, JoinMessage.JoinRequest request, Cluster cluster, TlsInfo tls) {
         Node node = node(id, role, Membership.ACCEPTED, "", request, cluster);
         NodeDescription told = request.description();
         return told != null && told.hostname().equals(request.hostname())
@@ -35,12 +35,12 @@ final class JoiningNode {
     }
 
     /// A pending manager. It counts as a worker until it is accepted, so that it is not counted among the managers.
-    static Node pending(NodeId id, Message.JoinRequest request, Cluster cluster) {
+    static Node pending(NodeId id, JoinMessage.JoinRequest request, Cluster cluster) {
         return node(id, Role.WORKER, Membership.PENDING, WAITS, request, cluster);
     }
 
     /// A node that was here before, with its labels.
-    static Node returning(Node former, Role role, Message.JoinRequest request) {
+    static Node returning(Node former, Role role, JoinMessage.JoinRequest request) {
         return former.withSpec(
                         former.spec().withRole(role).withAvailability(request.availability()))
                 .withRole(role, null)
@@ -52,7 +52,7 @@ final class JoiningNode {
             Role role,
             Membership membership,
             String message,
-            Message.JoinRequest request,
+            JoinMessage.JoinRequest request,
             Cluster cluster) {
         var description =
                 new NodeDescription(

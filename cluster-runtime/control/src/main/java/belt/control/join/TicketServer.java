@@ -1,5 +1,6 @@
 package belt.control.join;
 
+import belt.api.JoinMessage;
 import belt.api.Message;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.core.BeltException;
@@ -61,7 +62,7 @@ final class TicketServer {
 
     /// @param from the source address of the joining node's connection
     CompletableFuture<JoinAnswer> redeem(
-            Cluster cluster, JoinTicket ticket, Message.JoinRequest request, String from) {
+            Cluster cluster, JoinTicket ticket, JoinMessage.JoinRequest request, String from) {
         String key;
         try {
             key = CertificateRequest.keyDigest(request.request());
@@ -93,7 +94,7 @@ final class TicketServer {
     private CompletableFuture<JoinAnswer> first(
             Cluster cluster,
             JoinTicket ticket,
-            Message.JoinRequest request,
+            JoinMessage.JoinRequest request,
             String key,
             String from) {
         var id = new NodeId(RandomId.next());
@@ -139,7 +140,7 @@ final class TicketServer {
     }
 
     private JoinAnswer again(
-            Cluster cluster, JoinTicket.Use use, Message.JoinRequest request, String from) {
+            Cluster cluster, JoinTicket.Use use, JoinMessage.JoinRequest request, String from) {
         return store.read(view -> view.node(use.node()))
                 .map(node -> answer(cluster, node, request))
                 .orElseGet(() ->
@@ -149,16 +150,16 @@ final class TicketServer {
                                 "node " + use.node() + " was removed from the cluster"));
     }
 
-    private JoinAnswer answer(Cluster cluster, Node node, Message.JoinRequest request) {
+    private JoinAnswer answer(Cluster cluster, Node node, JoinMessage.JoinRequest request) {
         if (node.membership() == Membership.PENDING) {
-            return new JoinAnswer.NotAdmitted(new Message.JoinWaiting(node.id(), ASK_AGAIN));
+            return new JoinAnswer.NotAdmitted(new JoinMessage.JoinWaiting(node.id(), ASK_AGAIN));
         }
         Role role = node.spec().role();
         return certificateSigner.admit(
                 cluster, role, node.id(), request, managers.managers(), logKey.apply(role));
     }
 
-    private static JoinAnswer refused(Message.JoinRequest request, String from, String why) {
+    private static JoinAnswer refused(JoinMessage.JoinRequest request, String from, String why) {
         LOG.warn("rejected {} at {}: {}", request.hostname(), from, why);
         return new JoinAnswer.NotAdmitted(new Message.Refusal("bad-ticket", why));
     }

@@ -1,6 +1,6 @@
 package belt.control.ops;
 
-import belt.api.Message;
+import belt.api.VolumeMessage;
 import belt.core.BeltException;
 import belt.core.Sha256;
 import belt.model.ClusterRestore;
@@ -56,7 +56,7 @@ public final class BackupOps {
         this.commit = new Commit(proposer);
     }
 
-    public Message.BackupReply answer(NodeId node, Message.BackupCall call) {
+    public VolumeMessage.BackupReply answer(NodeId node, VolumeMessage.BackupCall call) {
         lock.lock();
         try {
             BackupPlan plan = store.read(view -> findPlan(view, node, call.task())).orElse(null);
@@ -70,7 +70,7 @@ public final class BackupOps {
             if (event instanceof BackupEvent.Opened) {
                 creators.remove(plan.settings().repository(), call.task());
             }
-            return new Message.BackupReply(
+            return new VolumeMessage.BackupReply(
                     call.number(),
                     plan,
                     store.read(view -> lockOwners(view, plan.scope(), call.lockOwners())),
@@ -82,8 +82,8 @@ public final class BackupOps {
         }
     }
 
-    private static Message.BackupReply refusal(Message.BackupCall call, String error) {
-        return new Message.BackupReply(call.number(), null, Map.of(), error);
+    private static VolumeMessage.BackupReply refusal(VolumeMessage.BackupCall call, String error) {
+        return new VolumeMessage.BackupReply(call.number(), null, Map.of(), error);
     }
 
     private boolean record(NodeId node, BackupPlan plan, BackupEvent event) {

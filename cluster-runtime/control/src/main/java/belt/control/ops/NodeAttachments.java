@@ -1,9 +1,9 @@
 package belt.control.ops;
 
-import belt.api.Message.AttachReply;
-import belt.api.Message.AttachRequest;
-import belt.api.Message.DetachRequest;
-import belt.api.Message.FindNetwork;
+import belt.api.AttachmentMessage.AttachReply;
+import belt.api.AttachmentMessage.AttachRequest;
+import belt.api.AttachmentMessage.DetachRequest;
+import belt.api.AttachmentMessage.FindNetwork;
 import belt.core.BeltException;
 import belt.model.AttachedContainer;
 import belt.model.Network;

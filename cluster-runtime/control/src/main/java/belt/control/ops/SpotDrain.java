@@ -1,6 +1,6 @@
 package belt.control.ops;
 
-import belt.api.Message;
+import belt.api.SessionMessage;
 import belt.core.spot.SpotLabels;
 import belt.model.Availability;
 import belt.model.Node;
@@ -29,7 +29,7 @@ public final class SpotDrain {
     }
 
     /// Does not wait for the log.
-    public void noticed(NodeId id, Message.SpotNotice notice) {
+    public void noticed(NodeId id, SessionMessage.SpotNotice notice) {
         store.read(view -> view.node(id))
                 .filter(node -> node.spec().availability() != Availability.DRAIN)
                 .filter(node ->
@@ -38,7 +38,7 @@ public final class SpotDrain {
     }
 
     /// Without any text of the node's.
-    private static String reason(Message.SpotNotice notice) {
+    private static String reason(SessionMessage.SpotNotice notice) {
         Instant at = notice.at();
         return "EC2 will "
                 + (ACTIONS.contains(notice.action()) ? notice.action() : "interrupt")

@@ -1,6 +1,7 @@
 package belt.control.roles;
 
 import belt.api.Message;
+import belt.api.RoleMessage;
 import belt.core.BeltException;
 import belt.model.Cluster;
 import belt.model.ManagerPeer;
@@ -33,7 +34,7 @@ public final class Roles implements AutoCloseable {
     private static final Duration RETRY = Duration.ofSeconds(5);
 
     private record Request(
-            NodeId id, Message.RaftJoin message, CompletableFuture<Message> answer) {}
+            NodeId id, RoleMessage.RaftJoin message, CompletableFuture<Message> answer) {}
 
     private final Store store;
     private final Proposer proposer;
@@ -57,7 +58,7 @@ public final class Roles implements AutoCloseable {
     }
 
     /// Handles a promoted node whose Raft server waits to become a member.
-    public CompletableFuture<Message> join(NodeId id, Message.RaftJoin message) {
+    public CompletableFuture<Message> join(NodeId id, RoleMessage.RaftJoin message) {
         var request = new Request(id, message, new CompletableFuture<>());
         requests.add(request);
         watch.wake();
@@ -74,15 +75,15 @@ public final class Roles implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        requests.forEach(
-                request -> request.answer().complete(new Message.RaftJoined("the leader changed")));
+        requests.forEach(request ->
+                request.answer().complete(new RoleMessage.RaftJoined("the leader changed")));
     }
 
     private void answerRequests() throws InterruptedException {
         var early = new ArrayList<Request>();
         for (Request request = requests.poll(); request != null; request = requests.poll()) {
             if (isDescribed(request.id())) {
-                request.answer().complete(new Message.RaftJoined(admit(request)));
+                request.answer().complete(new RoleMessage.RaftJoined(admit(request)));
             } else {
                 early.add(request);
             }

@@ -1,6 +1,6 @@
 package belt.control.scale;
 
-import belt.api.Message;
+import belt.api.TaskMessage;
 import belt.control.dispatcher.NodeLink;
 import belt.core.RandomId;
 import belt.model.NodeId;
@@ -51,7 +51,7 @@ public final class UsageSurveys {
         links.remove(link.nodeId(), link);
     }
 
-    public void received(NodeId node, Message.UsageReport report) {
+    public void received(NodeId node, TaskMessage.UsageReport report) {
         Survey survey = open.get(report.number());
         if (survey != null) {
             survey.add(node, report.usages());
@@ -84,7 +84,9 @@ public final class UsageSurveys {
         asked.forEach((node, wanted) -> {
             NodeLink link = links.get(node);
             if (link != null) {
-                link.send(new Message.MeasureUsage(survey.number, wanted, window, minAge, byTask));
+                link.send(
+                        new TaskMessage.MeasureUsage(
+                                survey.number, wanted, window, minAge, byTask));
             }
         });
         return survey;

@@ -1,6 +1,6 @@
 package belt.control.volume;
 
-import belt.api.Message;
+import belt.api.VolumeMessage;
 import belt.model.LocalVolume;
 import belt.model.NodeId;
 import belt.model.NodeState;
@@ -40,8 +40,8 @@ public final class VolumeReports {
     }
 
     /// Does not block. The result completes exceptionally if this manager is no longer the leader.
-    public CompletableFuture<Message.VolumeClaims> receive(
-            NodeId node, Message.VolumeReport report) {
+    public CompletableFuture<VolumeMessage.VolumeClaims> receive(
+            NodeId node, VolumeMessage.VolumeReport report) {
         Optional<List<Action>> actions =
                 store.read(view ->
                         canStore(view, report.volumes())
@@ -122,8 +122,8 @@ public final class VolumeReports {
                         : claim.withIdentity(onDisk));
     }
 
-    private static Message.VolumeClaims reply(
-            View view, NodeId node, Message.VolumeReport report, boolean stored) {
+    private static VolumeMessage.VolumeClaims reply(
+            View view, NodeId node, VolumeMessage.VolumeReport report, boolean stored) {
         Set<String> held =
                 report.volumes().volumes().stream()
                         .map(LocalVolume::name)
@@ -148,7 +148,7 @@ public final class VolumeReports {
                         "the claimed copy of volume " + claim.volume() + " is not available");
             }
         }
-        return new Message.VolumeClaims(report.number(), stored, claims, conflicts);
+        return new VolumeMessage.VolumeClaims(report.number(), stored, claims, conflicts);
     }
 
     /// The nodes that have to report again after a change of a claim. The renewal of a hold concerns none.

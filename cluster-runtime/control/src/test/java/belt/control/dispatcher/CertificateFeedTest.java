@@ -2,6 +2,7 @@ package belt.control.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.api.CertificateMessage;
 import belt.api.Message;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
@@ -71,7 +72,7 @@ class CertificateFeedTest {
         assertThat(publish()).isEmpty();
 
         change(stored().withRotation(rotation));
-        assertThat(publish()).containsExactly(new Message.RenewCertificate());
+        assertThat(publish()).containsExactly(new CertificateMessage.RenewCertificate());
         assertThat(publish()).as("it was told").isEmpty();
         now += CertificateFeed.REPEAT.toNanos();
         assertThat(publish()).as("it has not followed").hasSize(1);
@@ -80,7 +81,7 @@ class CertificateFeedTest {
         assertThat(publish()).as("it has followed").isEmpty();
 
         change(stored().rotated(rotation, stored().workerToken(), stored().managerToken()));
-        assertThat(publish()).containsExactly(new Message.TrustRoot(next.rootPem()));
+        assertThat(publish()).containsExactly(new CertificateMessage.TrustRoot(next.rootPem()));
         describe(node, next, next);
         now += CertificateFeed.REPEAT.toNanos();
         assertThat(publish()).isEmpty();
@@ -95,7 +96,7 @@ class CertificateFeedTest {
 
         sessions.put(node.id(), new Session(new FakeLink(node.id(), sent::add)));
 
-        assertThat(publish()).containsExactly(new Message.RenewCertificate());
+        assertThat(publish()).containsExactly(new CertificateMessage.RenewCertificate());
     }
 
     @Test

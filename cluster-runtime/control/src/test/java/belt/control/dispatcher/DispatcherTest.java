@@ -2,8 +2,10 @@ package belt.control.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import belt.api.CertificateMessage;
 import belt.api.Message;
 import belt.api.Protocol;
+import belt.api.SessionMessage;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.ops.OperatorOps;
@@ -75,14 +77,15 @@ class DispatcherTest {
             dispatcher.start();
             var link = new Link(node);
             dispatcher.received(link, hello(node));
-            assertThat(link.sent().poll(10, TimeUnit.SECONDS)).isInstanceOf(Message.Welcome.class);
+            assertThat(link.sent().poll(10, TimeUnit.SECONDS))
+                    .isInstanceOf(SessionMessage.Welcome.class);
 
             // a watch begins under the store's write lock
             cluster.store
                     .watch(_ -> {
-                        dispatcher.received(link, new Message.Heartbeat());
+                        dispatcher.received(link, new SessionMessage.Heartbeat());
                         assertThat(link.sent())
-                                .hasAtLeastOneElementOfType(Message.HeartbeatReply.class);
+                                .hasAtLeastOneElementOfType(SessionMessage.HeartbeatReply.class);
                     })
                     .close();
         }
@@ -100,14 +103,15 @@ class DispatcherTest {
     }
 
     private static Message hello(Node node) {
-        return new Message.Hello(
+        return new SessionMessage.Hello(
                 Protocol.OLDEST, Protocol.VERSION, node.description(), "10.0.0.1", List.of());
     }
 
-    private static Message.RevokedOperators nextList(Link link) throws InterruptedException {
+    private static CertificateMessage.RevokedOperators nextList(Link link)
+            throws InterruptedException {
         while (true) {
             Message next = Objects.requireNonNull(link.sent().poll(10, TimeUnit.SECONDS));
-            if (next instanceof Message.RevokedOperators list) {
+            if (next instanceof CertificateMessage.RevokedOperators list) {
                 return list;
             }
         }

@@ -1,7 +1,7 @@
 package belt.control.dispatcher;
 
 import belt.api.Message;
-import belt.api.Message.NetworkUpdate;
+import belt.api.NetworkMessage.NetworkUpdate;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.core.RandomId;

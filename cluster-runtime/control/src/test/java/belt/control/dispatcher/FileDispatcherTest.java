@@ -2,8 +2,8 @@ package belt.control.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message.FileReply;
-import belt.api.Message.FileRequest;
+import belt.api.TaskMessage.FileReply;
+import belt.api.TaskMessage.FileRequest;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.ops.FileOps;

@@ -2,9 +2,9 @@ package belt.control.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message;
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.NetworksApplied;
+import belt.api.NetworkMessage;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.NetworksApplied;
 import belt.control.Specs;
 import belt.model.Location;
 import belt.model.NetworkSpec;
@@ -113,8 +113,8 @@ class NetworkFeedTest extends FedNodes {
                         each -> each.table.gateways().stream().allMatch(own -> own.peer() != null));
         assertThat(Objects.requireNonNull(told.get(far.id())).table.gateways())
                 .as("without tasks it needs no other node")
-                .extracting(Message.Gateway::peer)
-                .containsExactly(new Message.SitePeer(cloud, "key of far"));
+                .extracting(NetworkMessage.Gateway::peer)
+                .containsExactly(new NetworkMessage.SitePeer(cloud, "key of far"));
     }
 
     /// Other nodes' replies carry its MAC address, which is derived from its number.
@@ -127,7 +127,7 @@ class NetworkFeedTest extends FedNodes {
         told.forEach((id, node) ->
                 assertThat(node.table.gateways())
                         .hasSize(id.equals(host) ? 4 : 1)
-                        .extracting(Message.Gateway::node)
+                        .extracting(NetworkMessage.Gateway::node)
                         .contains(cluster.node(id).number()));
 
         cluster.remove(web);
@@ -135,7 +135,7 @@ class NetworkFeedTest extends FedNodes {
         turn();
         told.forEach((id, node) ->
                 assertThat(node.table.gateways())
-                        .extracting(Message.Gateway::node)
+                        .extracting(NetworkMessage.Gateway::node)
                         .containsExactly(cluster.node(id).number()));
     }
 
@@ -168,7 +168,7 @@ class NetworkFeedTest extends FedNodes {
         NetworkTable table = table(first);
         assertThat(table.network("n-safe")).isPresent();
         assertThat(table.endpoints("n-safe"))
-                .extracting(Message.Endpoint::tunnelKey)
+                .extracting(NetworkMessage.Endpoint::tunnelKey)
                 .containsExactlyInAnyOrder("key1", "key2");
         assertThat(table(second).network("n-safe")).isEmpty();
 
@@ -179,7 +179,7 @@ class NetworkFeedTest extends FedNodes {
                         second.status().address()));
         turn();
         assertThat(table.endpoints("n-safe"))
-                .extracting(Message.Endpoint::tunnelKey)
+                .extracting(NetworkMessage.Endpoint::tunnelKey)
                 .containsExactlyInAnyOrder("key1", "key3");
     }
 
@@ -291,7 +291,7 @@ class NetworkFeedTest extends FedNodes {
         assertThat(gate.release(System.nanoTime())).isEmpty();
         sessions.forEach(session -> {
             assertThat(((Told) session.link).table.endpoints("n-ingress"))
-                    .noneMatch(Message.Endpoint::serving);
+                    .noneMatch(NetworkMessage.Endpoint::serving);
             assertThat(gate.release(System.nanoTime())).isEmpty();
             session.appliedRevision =
                     new NetworksApplied(((Told) session.link).table.revision()).revision();
@@ -359,7 +359,7 @@ class NetworkFeedTest extends FedNodes {
         assertThat(told.values())
                 .allSatisfy(node ->
                         assertThat(node.table.endpoints("n-front"))
-                                .flatMap(Message.Endpoint::names)
+                                .flatMap(NetworkMessage.Endpoint::names)
                                 .contains("peer-1", "peer-2"));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.Message;
 import belt.api.Protocol;
+import belt.api.SessionMessage;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.model.Availability;
@@ -292,7 +293,7 @@ class NodeLivenessTest {
     private void greet(NodeDescription description) {
         Node node = cluster.node(id);
         var hello =
-                new Message.Hello(
+                new SessionMessage.Hello(
                         Protocol.OLDEST,
                         Protocol.VERSION,
                         description,

@@ -2,10 +2,10 @@ package belt.control.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message;
-import belt.api.Message.Endpoint;
-import belt.api.Message.Gateway;
-import belt.api.Message.NetworkDelivery;
+import belt.api.NetworkMessage;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.Gateway;
+import belt.api.NetworkMessage.NetworkDelivery;
 import belt.control.Specs;
 import belt.model.Node;
 import belt.model.NodeId;
@@ -105,7 +105,7 @@ class PartialNetworkTest extends FedNodes {
         assertThat(on(far, asker, FRONT)).isEmpty();
         List<String> addresses = on(far, far, FRONT).getFirst().addresses();
 
-        feed.find(session(asker), new Message.FindAddresses(FRONT, addresses));
+        feed.find(session(asker), new NetworkMessage.FindAddresses(FRONT, addresses));
         publish();
 
         assertThat(on(far, asker, FRONT)).hasSize(2).noneMatch(Endpoint::serving);
@@ -116,13 +116,13 @@ class PartialNetworkTest extends FedNodes {
     void namesAreResolvedOnlyForNodesOfTheNetwork() {
         web();
         Endpoint far = on(node(6), node(6), FRONT).getFirst();
-        var question = new Message.FindName(7, FRONT, far.names().getFirst());
+        var question = new NetworkMessage.FindName(7, FRONT, far.names().getFirst());
         Node outside = add(withNetworks(Specs.node("outside")));
 
         assertThat(feed.find(session(node(0)), question))
-                .isEqualTo(new Message.FoundName(7, far.addresses()));
+                .isEqualTo(new NetworkMessage.FoundName(7, far.addresses()));
         assertThat(feed.find(session(outside), question).addresses()).isEmpty();
-        feed.find(session(outside), new Message.FindAddresses(FRONT, far.addresses()));
+        feed.find(session(outside), new NetworkMessage.FindAddresses(FRONT, far.addresses()));
         turn();
         assertThat(table(outside).endpoints(FRONT)).isEmpty();
     }
@@ -311,7 +311,7 @@ class PartialNetworkTest extends FedNodes {
                 }
                 default -> {
                     List<String> address = List.of("10.0.1." + random.nextInt(40));
-                    feed.find(session(node), new Message.FindAddresses(FRONT, address));
+                    feed.find(session(node), new NetworkMessage.FindAddresses(FRONT, address));
                 }
             }
             if (random.nextBoolean()) {

@@ -2,8 +2,8 @@ package belt.control.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message.Endpoint;
-import belt.api.Message.EndpointKey;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.EndpointKey;
 import belt.model.ServiceId;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package belt.control.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message;
+import belt.api.TaskMessage;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.core.Secret;
@@ -41,7 +41,7 @@ class SessionTest {
             return task;
         });
         return Objects.requireNonNull(session.takeNews()).specs().stream()
-                .map(Message.SpecDelivery::spec)
+                .map(TaskMessage.SpecDelivery::spec)
                 .toList();
     }
 

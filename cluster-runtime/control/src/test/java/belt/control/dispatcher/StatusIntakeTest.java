@@ -2,7 +2,7 @@ package belt.control.dispatcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message.TaskUpdate;
+import belt.api.TaskMessage.TaskUpdate;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.model.NodeId;

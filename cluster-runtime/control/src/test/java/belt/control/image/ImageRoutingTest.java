@@ -61,7 +61,7 @@ class ImageRoutingTest {
         }
 
         Member has(ImageSummary... images) {
-            tell(new Message.ImageReport("host", 7947, List.of(images), List.of()));
+            tell(new ImageMessage.ImageReport("host", 7947, List.of(images), List.of()));
             return this;
         }
 
@@ -69,9 +69,9 @@ class ImageRoutingTest {
             withView(view -> routing.received(view, this, message));
         }
 
-        Message.ImageSource find(boolean managersOnly, NodeId... failed) {
-            tell(new Message.FindImage(1, ONE, List.of(failed), managersOnly));
-            return (Message.ImageSource) got.removeLast();
+        ImageMessage.ImageSource find(boolean managersOnly, NodeId... failed) {
+            tell(new ImageMessage.FindImage(1, ONE, List.of(failed), managersOnly));
+            return (ImageMessage.ImageSource) got.removeLast();
         }
 
         @Override
@@ -131,7 +131,7 @@ class ImageRoutingTest {
         for (int round = 0; round < mostRounds; round++) {
             var served = new ArrayList<Member>();
             for (Member each : waiting) {
-                Message.ImageSource source = each.find(false);
+                ImageMessage.ImageSource source = each.find(false);
                 if (source.node() == null) {
                     assertThat(source.later()).isTrue();
                 } else {
@@ -171,7 +171,7 @@ class ImageRoutingTest {
         Member failed = manager().has(image(ONE));
         routing.disconnected(worker().has(image(ONE)));
         assertThat(worker().find(false, failed.id))
-                .isEqualTo(new Message.ImageSource(1, null, "", 0, false));
+                .isEqualTo(new ImageMessage.ImageSource(1, null, "", 0, false));
     }
 
     @Test
@@ -179,8 +179,8 @@ class ImageRoutingTest {
         Member asking = manager().has(image(ONE, "shop:1"));
         manager().has(image(TWO, "shop:1"));
         worker().has(image(THREE, "shop:1"));
-        asking.tell(new Message.ListImages(1, "belt.internal/shop:1"));
-        assertThat(((Message.ImageList) asking.got.removeLast()).images())
+        asking.tell(new ImageMessage.ListImages(1, "belt.internal/shop:1"));
+        assertThat(((ImageMessage.ImageList) asking.got.removeLast()).images())
                 .extracting(each -> each.image().digest())
                 .containsExactly(TWO);
     }
@@ -203,15 +203,15 @@ class ImageRoutingTest {
         withView(routing::replicate);
         assertThat(holder.got).isEmpty();
         assertThat(other.got)
-                .extracting(each -> ((Message.KeepImage) each).image().digest())
+                .extracting(each -> ((ImageMessage.KeepImage) each).image().digest())
                 .containsExactly(TWO);
         assertThat(workers.stream().flatMap(each -> each.got.stream()))
                 .containsExactlyElementsOf(other.got);
     }
 
     private static List<String> used(Member node) {
-        node.tell(new Message.ListUsedImages(1));
-        return ((Message.UsedImages) node.got.removeLast()).references();
+        node.tell(new ImageMessage.ListUsedImages(1));
+        return ((ImageMessage.UsedImages) node.got.removeLast()).references();
     }
 
     @Test
@@ -223,7 +223,7 @@ class ImageRoutingTest {
                                 image(TWO, "shop_web:0123456789abcdef"),
                                 image(THREE));
         cluster.clock.advance(Duration.ofDays(1));
-        manager.tell(new Message.ListUsedImages(1));
-        assertThat(manager.got.getLast()).isEqualTo(new Message.UsedImages(1, List.of(ONE)));
+        manager.tell(new ImageMessage.ListUsedImages(1));
+        assertThat(manager.got.getLast()).isEqualTo(new ImageMessage.UsedImages(1, List.of(ONE)));
     }
 }

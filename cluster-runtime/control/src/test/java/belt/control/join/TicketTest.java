@@ -3,6 +3,7 @@ package belt.control.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import belt.api.JoinMessage;
 import belt.api.Message;
 import belt.api.Protocol;
 import belt.control.FakeClock;
@@ -96,7 +97,7 @@ class TicketTest {
 
     private Message ask(String name, CertificateRequest request) {
         return caServer.join(
-                        new Message.JoinRequest(
+                        new JoinMessage.JoinRequest(
                                 Protocol.OLDEST,
                                 Protocol.VERSION,
                                 ticket.text(),
@@ -123,14 +124,14 @@ class TicketTest {
     void letsEachNamedMachineInOnceAsAWorker() {
         give(Role.WORKER, "w1", "w2");
         var request = CertificateRequest.create();
-        var reply = (Message.JoinReply) ask("w1", request);
+        var reply = (JoinMessage.JoinReply) ask("w1", request);
         var identity = request.identity(reply.certificate(), reply.rootCertificate());
         assertThat(identity.role()).isEqualTo(CertificateRole.WORKER);
         assertThat(identity.nodeId()).isEqualTo(reply.nodeId().value());
         assertThat(refusal(ask("w1")))
                 .isEqualTo("the join ticket was used for w1 already, from 10.0.0.7");
         assertThat(refusal(ask("w3"))).isEqualTo("the join ticket is not for w3");
-        assertThat(ask("w2")).isInstanceOf(Message.JoinReply.class);
+        assertThat(ask("w2")).isInstanceOf(JoinMessage.JoinReply.class);
         assertThat(store.<Integer>read(view -> view.nodes().size())).isEqualTo(2);
     }
 
@@ -152,20 +153,20 @@ class TicketTest {
         give(Role.WORKER, "w1", "w2");
         var request = CertificateRequest.create();
         var reply =
-                (Message.JoinReply)
+                (JoinMessage.JoinReply)
                         caServer.join(message("w1", request, "w1"), FROM).join().message();
         var identity = request.identity(reply.certificate(), reply.rootCertificate());
         var tls = NodeDescription.TlsInfo.of(identity.rootPem(), identity.issuer());
         assertThat(described(reply)).isEqualTo(description("w1").withTls(tls));
         var other =
-                (Message.JoinReply)
+                (JoinMessage.JoinReply)
                         caServer.join(message("w2", CertificateRequest.create(), "w3"), FROM)
                                 .join()
                                 .message();
         assertThat(described(other).hostname()).as("the ticket's name").isEqualTo("w2");
     }
 
-    private NodeDescription described(Message.JoinReply reply) {
+    private NodeDescription described(JoinMessage.JoinReply reply) {
         return store.read(view -> view.node(reply.nodeId())).orElseThrow().description();
     }
 
@@ -179,8 +180,9 @@ class TicketTest {
                 "test");
     }
 
-    private Message.JoinRequest message(String name, CertificateRequest request, String reported) {
-        return new Message.JoinRequest(
+    private JoinMessage.JoinRequest message(
+            String name, CertificateRequest request, String reported) {
+        return new JoinMessage.JoinRequest(
                 Protocol.OLDEST,
                 Protocol.VERSION,
                 ticket.text(),
@@ -196,9 +198,9 @@ class TicketTest {
     void aRepeatedRequestIsTheSameNodeAlsoAfterTheTicketExpired() {
         give(Role.WORKER, "w1");
         var request = CertificateRequest.create();
-        var first = (Message.JoinReply) ask("w1", request);
+        var first = (JoinMessage.JoinReply) ask("w1", request);
         clock.advance(VALID.plusMinutes(1));
-        var second = (Message.JoinReply) ask("w1", request);
+        var second = (JoinMessage.JoinReply) ask("w1", request);
         assertThat(second.nodeId()).isEqualTo(first.nodeId());
         assertThat(store.<Integer>read(view -> view.nodes().size())).isEqualTo(1);
     }
@@ -209,7 +211,7 @@ class TicketTest {
         clock.advance(VALID.plusSeconds(1));
         assertThat(refusal(ask("w1"))).isEqualTo("the join ticket has expired");
         give(Role.WORKER, "w1", "w2");
-        assertThat(ask("w1")).isInstanceOf(Message.JoinReply.class);
+        assertThat(ask("w1")).isInstanceOf(JoinMessage.JoinReply.class);
         tickets.remove(ticket.id());
         assertThat(refusal(ask("w2"))).contains("valid join token is necessary");
     }
@@ -221,14 +223,14 @@ class TicketTest {
         var one = send("w1");
         var other = send("w1");
         log.commitAll();
-        assertThat(one.join()).isInstanceOf(Message.JoinReply.class);
+        assertThat(one.join()).isInstanceOf(JoinMessage.JoinReply.class);
         assertThat(refusal(other.join())).isEqualTo("the join ticket was used for w1 already");
         assertThat(store.<Integer>read(view -> view.nodes().size())).isEqualTo(1);
     }
 
     private java.util.concurrent.CompletableFuture<Message> send(String name) {
         return caServer.join(
-                        new Message.JoinRequest(
+                        new JoinMessage.JoinRequest(
                                 Protocol.OLDEST,
                                 Protocol.VERSION,
                                 ticket.text(),
@@ -246,7 +248,7 @@ class TicketTest {
     void aManagerWaitsForApprovalAndWeighsNothingUntilThen() {
         give(Role.MANAGER, "m1");
         var request = CertificateRequest.create();
-        var waiting = (Message.JoinWaiting) ask("m1", request);
+        var waiting = (JoinMessage.JoinWaiting) ask("m1", request);
         Node node = store.read(view -> view.node(waiting.nodeId())).orElseThrow();
         assertThat(node.membership()).isEqualTo(Membership.PENDING);
         assertThat(node.spec().role()).isEqualTo(Role.WORKER);
@@ -260,9 +262,9 @@ class TicketTest {
                 .hasFieldOrPropertyWithValue("code", ControlProblem.NODE_PENDING);
         clock.advance(Duration.ofDays(2)); // an operator may take days to respond
         forgetOldTickets();
-        assertThat(ask("m1", request)).isInstanceOf(Message.JoinWaiting.class);
+        assertThat(ask("m1", request)).isInstanceOf(JoinMessage.JoinWaiting.class);
         nodes.accept(node.id());
-        var reply = (Message.JoinReply) ask("m1", request);
+        var reply = (JoinMessage.JoinReply) ask("m1", request);
         assertThat(reply.role()).isEqualTo(Role.MANAGER);
         assertThat(reply.nodeId()).isEqualTo(node.id());
         var identity = request.identity(reply.certificate(), reply.rootCertificate());
@@ -285,7 +287,7 @@ class TicketTest {
     void whoWaitsIsRefusedOnceItWasRemoved() {
         give(Role.MANAGER, "m1");
         var request = CertificateRequest.create();
-        var waiting = (Message.JoinWaiting) ask("m1", request);
+        var waiting = (JoinMessage.JoinWaiting) ask("m1", request);
         nodes.remove(waiting.nodeId(), false);
         assertThat(refusal(ask("m1", request))).contains("was removed from the cluster");
     }

@@ -2,7 +2,7 @@ package belt.control.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message;
+import belt.api.VolumeMessage;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.core.RandomId;
@@ -93,7 +93,7 @@ class BackupOpsTest {
 
     private BackupPlan call(Task task, @Nullable BackupEvent event) {
         return Objects.requireNonNull(
-                backups.answer(node, new Message.BackupCall(1, task.id(), event, List.of()))
+                backups.answer(node, new VolumeMessage.BackupCall(1, task.id(), event, List.of()))
                         .plan());
     }
 
@@ -128,7 +128,7 @@ class BackupOpsTest {
         Task other = start("other", "/a");
         String own = call(data, null).scope().lockOwner(node, other.id());
         var question =
-                new Message.BackupCall(
+                new VolumeMessage.BackupCall(
                         1,
                         data.id(),
                         null,

@@ -3,10 +3,10 @@ package belt.control.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.api.Message.AttachReply;
-import belt.api.Message.AttachRequest;
-import belt.api.Message.DetachRequest;
-import belt.api.Message.FindNetwork;
+import belt.api.AttachmentMessage.AttachReply;
+import belt.api.AttachmentMessage.AttachRequest;
+import belt.api.AttachmentMessage.DetachRequest;
+import belt.api.AttachmentMessage.FindNetwork;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.problem.ControlProblem;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.api.Message;
+import belt.api.RoleMessage;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.ops.NodeOps;
@@ -137,7 +138,8 @@ class RolesTest {
 
     private static String ask(Roles roles, NodeId id) throws Exception {
         Message answer =
-                roles.join(id, new Message.RaftJoin("a:1", "a:2", "a:3")).get(10, TimeUnit.SECONDS);
-        return ((Message.RaftJoined) answer).error();
+                roles.join(id, new RoleMessage.RaftJoin("a:1", "a:2", "a:3"))
+                        .get(10, TimeUnit.SECONDS);
+        return ((RoleMessage.RaftJoined) answer).error();
     }
 }

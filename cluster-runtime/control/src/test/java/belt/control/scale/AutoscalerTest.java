@@ -3,6 +3,7 @@ package belt.control.scale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.api.Message;
+import belt.api.TaskMessage;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.dispatcher.NodeLink;
@@ -73,11 +74,11 @@ class AutoscalerTest {
 
         @Override
         public void send(Message message) {
-            var request = (Message.MeasureUsage) message;
+            var request = (TaskMessage.MeasureUsage) message;
             asked.add(node);
             surveys.received(
                     node,
-                    new Message.UsageReport(
+                    new TaskMessage.UsageReport(
                             request.number(),
                             request.services().stream().map(this::usage).toList()));
         }
@@ -226,7 +227,7 @@ class AutoscalerTest {
 
                     @Override
                     public void send(Message message) {
-                        numbers.add(((Message.MeasureUsage) message).number());
+                        numbers.add(((TaskMessage.MeasureUsage) message).number());
                     }
 
                     @Override
@@ -235,7 +236,7 @@ class AutoscalerTest {
         UsageSurveys.Survey survey = surveys.begin(List.of(id), MINUTE, Duration.ZERO, false);
         var honest = new Usage(id, null, 1, 5, 5);
         var report =
-                new Message.UsageReport(
+                new TaskMessage.UsageReport(
                         numbers.getFirst(),
                         List.of(
                                 new Usage(id, null, 1, -1, 0),

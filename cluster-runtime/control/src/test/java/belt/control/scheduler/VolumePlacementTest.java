@@ -3,7 +3,7 @@ package belt.control.scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.api.Message;
+import belt.api.VolumeMessage;
 import belt.control.Specs;
 import belt.control.SteppedCluster;
 import belt.control.ops.ClaimOps;
@@ -78,7 +78,7 @@ class VolumePlacementTest {
     private void report(NodeId node, LocalVolume... volumes) {
         var held = new NodeVolumes(List.of(volumes), List.of());
         new VolumeReports(cluster.store, cluster.log)
-                .receive(node, new Message.VolumeReport(1, held))
+                .receive(node, new VolumeMessage.VolumeReport(1, held))
                 .join();
     }
 

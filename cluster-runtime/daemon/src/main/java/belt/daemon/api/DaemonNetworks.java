@@ -2,7 +2,7 @@ package belt.daemon.api;
 
 import belt.agent.network.AttachmentRequests;
 import belt.agent.network.StandaloneNetworks;
-import belt.api.Message.Endpoint;
+import belt.api.NetworkMessage.Endpoint;
 import belt.core.BeltException;
 import belt.daemon.config.DaemonProblem;
 import belt.daemon.membership.ClusterNode;

@@ -1,6 +1,6 @@
 package belt.daemon.api;
 
-import belt.api.Message.ManagerAddress;
+import belt.api.SessionMessage.ManagerAddress;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.daemon.config.DaemonProblem;

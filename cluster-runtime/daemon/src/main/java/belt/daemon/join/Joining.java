@@ -1,7 +1,9 @@
 package belt.daemon.join;
 
+import belt.api.JoinMessage;
 import belt.api.Message;
 import belt.api.Protocol;
+import belt.api.SessionMessage;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.daemon.config.DaemonProblem;
@@ -44,7 +46,7 @@ public final class Joining {
     /// @param managers the addresses of the managers
     /// @param logKey of the managers' log; empty for workers, and if the log is not encrypted
     public record Joined(
-            NodeIdentity identity, List<Message.ManagerAddress> managers, Secret logKey)
+            NodeIdentity identity, List<SessionMessage.ManagerAddress> managers, Secret logKey)
             implements Outcome {}
 
     /// The outcome of a join request.
@@ -119,7 +121,7 @@ public final class Joining {
             }
             try (var exchange = Exchange.open(client, options(remote, token))) {
                 switch (exchange.ask(message(spec, token, request), TIMEOUT)) {
-                    case Message.JoinReply reply -> {
+                    case JoinMessage.JoinReply reply -> {
                         var identity =
                                 request.identity(reply.certificate(), reply.rootCertificate());
                         if (!reply.challenge().isEmpty()) {
@@ -127,10 +129,10 @@ public final class Joining {
                         }
                         return new Joined(identity, reply.managers(), reply.logKey());
                     }
-                    case Message.JoinWaiting(_, var again) -> {
+                    case JoinMessage.JoinWaiting(_, var again) -> {
                         return new Waiting(again);
                     }
-                    case Message.Redirect(var managers) ->
+                    case SessionMessage.Redirect(var managers) ->
                             managers.reversed()
                                     .forEach(m -> open.addFirst(m.clusterFrom(spec.site())));
                     case Message.Refusal refusal when RETRY.contains(refusal.code()) ->
@@ -158,7 +160,7 @@ public final class Joining {
     }
 
     private static Message message(Request spec, JoinToken token, CertificateRequest request) {
-        return new Message.JoinRequest(
+        return new JoinMessage.JoinRequest(
                 Protocol.OLDEST,
                 Protocol.VERSION,
                 token.text(),
@@ -170,9 +172,9 @@ public final class Joining {
                 spec.description());
     }
 
-    private static Message.KeyProof proof(Message.JoinReply reply, NodeIdentity identity) {
+    private static JoinMessage.KeyProof proof(JoinMessage.JoinReply reply, NodeIdentity identity) {
         var challenge = new Challenge(reply.challenge());
-        return new Message.KeyProof(challenge.answer(identity.credentials().key()));
+        return new JoinMessage.KeyProof(challenge.answer(identity.credentials().key()));
     }
 
     private static InetSocketAddress resolvable(String remote) {

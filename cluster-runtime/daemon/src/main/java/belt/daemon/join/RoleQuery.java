@@ -1,7 +1,9 @@
 package belt.daemon.join;
 
+import belt.api.CertificateMessage;
 import belt.api.Message;
-import belt.api.Message.ManagerAddress;
+import belt.api.SessionMessage;
+import belt.api.SessionMessage.ManagerAddress;
 import belt.core.BeltException;
 import belt.daemon.config.HostPort;
 import belt.daemon.stream.Exchange;
@@ -99,13 +101,13 @@ public final class RoleQuery {
                     DialOptions.member(HostPort.of(manager.clusterFrom(site)), identity, clock);
             Message answer;
             try (var exchange = Exchange.open(client, dialOptions)) {
-                answer = exchange.ask(new Message.RenewRequest(request.pem()), TIMEOUT);
+                answer = exchange.ask(new CertificateMessage.RenewRequest(request.pem()), TIMEOUT);
             }
             return switch (answer) {
-                case Message.RenewReply reply ->
+                case CertificateMessage.RenewReply reply ->
                         new As(request.identity(reply.certificate(), reply.rootCertificate()));
-                case Message.Removed _ -> new Removed();
-                case Message.Redirect(var others) -> new Unknown(others);
+                case SessionMessage.Removed _ -> new Removed();
+                case SessionMessage.Redirect(var others) -> new Unknown(others);
                 default -> NOTHING;
             };
         } catch (BeltException e) {

@@ -1,6 +1,7 @@
 package belt.daemon.membership;
 
 import belt.agent.timer.Timer;
+import belt.api.CertificateMessage;
 import belt.api.Message;
 import belt.core.Backoff;
 import belt.core.BeltException;
@@ -129,7 +130,7 @@ final class CertificateRenewal {
     }
 
     /// Handles the new certificate.
-    void received(Message.RenewReply reply) {
+    void received(CertificateMessage.RenewReply reply) {
         NodeIdentity fresh;
         lock.lock();
         try {
@@ -226,7 +227,7 @@ final class CertificateRenewal {
         CertificateRequest sent =
                 awaited && request != null ? request : CertificateRequest.create();
         request = sent;
-        awaited = leader.test(new Message.RenewRequest(sent.pem()));
+        awaited = leader.test(new CertificateMessage.RenewRequest(sent.pem()));
         unsent = !awaited;
         if (awaited) {
             due = clock.instant().plus(ANSWER);

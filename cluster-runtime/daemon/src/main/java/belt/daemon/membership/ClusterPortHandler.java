@@ -1,9 +1,16 @@
 package belt.daemon.membership;
 
 import belt.agent.image.ImageExchange;
+import belt.api.AttachmentMessage;
+import belt.api.CertificateMessage;
 import belt.api.ImageMessage;
+import belt.api.JoinMessage;
 import belt.api.Message;
 import belt.api.MessageCodec;
+import belt.api.RoleMessage;
+import belt.api.SessionMessage;
+import belt.api.TaskMessage;
+import belt.api.VolumeMessage;
 import belt.control.dispatcher.ManagerDirectory;
 import belt.control.join.CaServer;
 import belt.control.join.JoinAnswer;
@@ -101,10 +108,10 @@ public final class ClusterPortHandler implements StreamListener {
 
     private void stranger(Stream stream, Message message) {
         switch (message) {
-            case Message.RootRequest _ -> StreamLink.send(stream, caServer.root());
-            case Message.JoinRequest request -> {
+            case JoinMessage.RootRequest _ -> StreamLink.send(stream, caServer.root());
+            case JoinMessage.JoinRequest request -> {
                 if (leading.get() == null) {
-                    StreamLink.send(stream, new Message.Redirect(managers.managers()));
+                    StreamLink.send(stream, new SessionMessage.Redirect(managers.managers()));
                 } else {
                     aside(() ->
                             caServer.join(request, stream.peer().host())
@@ -120,7 +127,7 @@ public final class ClusterPortHandler implements StreamListener {
                                                                                     .getMessage())))));
                 }
             }
-            case Message.KeyProof(var signature) -> {
+            case JoinMessage.KeyProof(var signature) -> {
                 Newcomer newcomer = newcomers.remove(stream);
                 Member member = newcomer == null ? null : newcomer.prove(signature).orElse(null);
                 if (member == null) {
@@ -152,8 +159,8 @@ public final class ClusterPortHandler implements StreamListener {
     }
 
     /// Contains no manager while there is no leader: a node tries the first of its list next.
-    private Message.Redirect toLeader() {
-        return new Message.Redirect(
+    private SessionMessage.Redirect toLeader() {
+        return new SessionMessage.Redirect(
                 managers.leader().isPresent() ? managers.managers() : List.of());
     }
 
@@ -168,25 +175,27 @@ public final class ClusterPortHandler implements StreamListener {
             return;
         }
         switch (message) {
-            case Message.RenewRequest request ->
+            case CertificateMessage.RenewRequest request ->
                     aside(() -> link.send(caServer.renew(link.nodeId(), request)));
-            case Message.RaftJoin request ->
+            case RoleMessage.RaftJoin request ->
                     leader.roles().join(link.nodeId(), request).thenAccept(link::send);
-            case Message.RaftLeave _ -> aside(() -> link.send(leader.letManagerGo(link.nodeId())));
-            case Message.FindNetwork request ->
+            case RoleMessage.RaftLeave _ ->
+                    aside(() -> link.send(leader.letManagerGo(link.nodeId())));
+            case AttachmentMessage.FindNetwork request ->
                     aside(() -> link.send(leader.attachments().find(request)));
-            case Message.AttachRequest request ->
+            case AttachmentMessage.AttachRequest request ->
                     aside(() -> link.send(leader.attachments().attach(link.nodeId(), request)));
-            case Message.DetachRequest request ->
+            case AttachmentMessage.DetachRequest request ->
                     aside(() -> leader.attachments().detach(link.nodeId(), request));
             case ImageMessage.ToLeader request -> leader.images().received(link, request);
-            case Message.BackupCall call ->
+            case VolumeMessage.BackupCall call ->
                     aside(() -> link.send(leader.backups().answer(link.nodeId(), call)));
-            case Message.SpotNotice notice ->
+            case SessionMessage.SpotNotice notice ->
                     aside(() -> leader.spot().noticed(link.nodeId(), notice));
-            case Message.VolumeList answer -> leader.volumes().received(link.nodeId(), answer);
-            case Message.UsageReport report -> leader.surveys().received(link.nodeId(), report);
-            case Message.Hello _ -> {
+            case VolumeMessage.VolumeList answer ->
+                    leader.volumes().received(link.nodeId(), answer);
+            case TaskMessage.UsageReport report -> leader.surveys().received(link.nodeId(), report);
+            case SessionMessage.Hello _ -> {
                 leader.surveys().connected(link);
                 leader.volumes().connected(link);
                 leader.dispatcher().received(link, message);

@@ -1,6 +1,7 @@
 package belt.daemon.membership;
 
 import belt.api.Message;
+import belt.api.RoleMessage;
 import belt.control.ControlLoops;
 import belt.control.dispatcher.Dispatcher;
 import belt.control.dispatcher.DispatcherSettings;
@@ -123,17 +124,17 @@ public final class LeaderRole implements AutoCloseable {
     /// Removes a manager that leaves the cluster from the Raft group, if more than half of the rest can be reached.
     public Message letManagerGo(NodeId id) {
         if (!Roles.quorumWithout(membership.members(), id)) {
-            return new Message.RaftLeft(
+            return new RoleMessage.RaftLeft(
                     "without it more than half of the managers would not be reachable");
         }
         try {
             membership.remove(id);
-            return new Message.RaftLeft("");
+            return new RoleMessage.RaftLeft("");
         } catch (BeltException e) {
-            return new Message.RaftLeft(String.valueOf(e.getMessage()));
+            return new RoleMessage.RaftLeft(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Message.RaftLeft("the leader is stopping");
+            return new RoleMessage.RaftLeft("the leader is stopping");
         }
     }
 

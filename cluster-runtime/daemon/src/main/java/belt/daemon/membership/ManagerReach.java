@@ -1,6 +1,6 @@
 package belt.daemon.membership;
 
-import belt.api.Message.ManagerAddress;
+import belt.api.SessionMessage.ManagerAddress;
 import belt.model.Location;
 import belt.model.Node;
 import belt.store.Store;

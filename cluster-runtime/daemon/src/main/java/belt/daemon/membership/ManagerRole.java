@@ -1,7 +1,7 @@
 package belt.daemon.membership;
 
 import belt.agent.image.ImageExchange;
-import belt.api.Message.ManagerAddress;
+import belt.api.SessionMessage.ManagerAddress;
 import belt.control.ca.CaLoader;
 import belt.control.dispatcher.DispatcherSettings;
 import belt.control.dispatcher.ManagerDirectory;

@@ -1,6 +1,6 @@
 package belt.daemon.membership;
 
-import belt.api.Message.ManagerAddress;
+import belt.api.SessionMessage.ManagerAddress;
 import belt.daemon.config.DaemonConfig;
 import belt.model.ManagerPeer;
 import belt.model.NodeId;

@@ -1,6 +1,6 @@
 package belt.daemon.membership;
 
-import belt.api.Message.ManagerAddress;
+import belt.api.SessionMessage.ManagerAddress;
 import belt.core.BeltException;
 import belt.daemon.config.DaemonConfig;
 import belt.pki.storage.DataKey;

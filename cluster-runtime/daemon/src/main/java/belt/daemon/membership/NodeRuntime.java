@@ -7,7 +7,7 @@ import belt.agent.task.Executor;
 import belt.agent.usage.TaskMeter;
 import belt.agent.volume.EngineVolumes;
 import belt.agent.volume.LocalVolumes;
-import belt.api.Message;
+import belt.api.NetworkMessage;
 import belt.model.NodeDescription;
 import belt.model.NodeId;
 import belt.model.Platform;
@@ -38,7 +38,7 @@ public interface NodeRuntime {
     /// Applies an update of the cluster's networks.
     ///
     /// @return completes when all of it is applied
-    CompletableFuture<Void> networks(Message.NetworkUpdate update);
+    CompletableFuture<Void> networks(NetworkMessage.NetworkUpdate update);
 
     /// The networks' questions to the leader; empty on a node that has none.
     default Optional<LeaderDirectory> directory() {
@@ -59,7 +59,7 @@ public interface NodeRuntime {
     }
 
     /// Applies the table of published ports.
-    Consumer<Message.IngressTable> forwarder();
+    Consumer<NetworkMessage.IngressTable> forwarder();
 
     /// Empty on a node without an engine.
     default Optional<EngineVolumes> volumes() {

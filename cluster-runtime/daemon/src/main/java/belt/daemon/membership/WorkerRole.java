@@ -14,9 +14,16 @@ import belt.agent.timer.SharedTimer;
 import belt.agent.usage.TaskMeter;
 import belt.agent.usage.UsageReporter;
 import belt.agent.usage.UsageTotals;
+import belt.api.AttachmentMessage;
+import belt.api.CertificateMessage;
 import belt.api.ImageMessage;
 import belt.api.Message;
-import belt.api.Message.ManagerAddress;
+import belt.api.NetworkMessage;
+import belt.api.RoleMessage;
+import belt.api.SessionMessage;
+import belt.api.SessionMessage.ManagerAddress;
+import belt.api.TaskMessage;
+import belt.api.VolumeMessage;
 import belt.core.BeltException;
 import belt.core.ClusterPorts;
 import belt.core.Deadline;
@@ -234,10 +241,11 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
             return;
         }
         agent.send(
-                new Message.RaftJoin(peer.raftAddress(), peer.clusterAddress(), peer.apiAddress()));
+                new RoleMessage.RaftJoin(
+                        peer.raftAddress(), peer.clusterAddress(), peer.apiAddress()));
     }
 
-    private void raftJoined(Message.RaftJoined answer) {
+    private void raftJoined(RoleMessage.RaftJoined answer) {
         if (answer.error().isEmpty()) {
             announcing.set(null);
         } else {
@@ -257,7 +265,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         }
         var answer = new CompletableFuture<String>();
         raftLeft.set(answer);
-        agent.send(new Message.RaftLeave());
+        agent.send(new RoleMessage.RaftLeave());
         String error;
         try {
             error = answer.get(ANSWER.toSeconds(), TimeUnit.SECONDS);
@@ -282,7 +290,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
         if (asManager) {
             leaveRaft();
         }
-        agent.send(new Message.Leaving());
+        agent.send(new SessionMessage.Leaving());
         agent.forgetTasks();
         if (!Deadline.in(timeout).await(Duration.ofMillis(20), () -> agent.taskCount() == 0)) {
             LOG.warn("{} tasks did not stop within {}", agent.taskCount(), timeout);
@@ -294,7 +302,7 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     // ---- events of the agent ----
 
     @Override
-    public void connected(Message.Welcome welcome) {
+    public void connected(SessionMessage.Welcome welcome) {
         runtime.heartbeat(welcome.heartbeat());
         renewal.connected();
         runtime.backups().ifPresent(each -> each.connected(welcome, this::send));
@@ -318,36 +326,36 @@ public final class WorkerRole implements AgentListener, AutoCloseable {
     }
 
     @Override
-    public void networks(Message.NetworkUpdate update) {
+    public void networks(NetworkMessage.NetworkUpdate update) {
         runtime.networks(update)
-                .thenRun(() -> agent.send(new Message.NetworksApplied(update.revision())));
+                .thenRun(() -> agent.send(new NetworkMessage.NetworksApplied(update.revision())));
     }
 
     @Override
-    public void ingress(Message.IngressTable table) {
+    public void ingress(NetworkMessage.IngressTable table) {
         runtime.forwarder().accept(table);
     }
 
     @Override
     public void received(Message message) {
         switch (message) {
-            case Message.RenewReply reply -> {
+            case CertificateMessage.RenewReply reply -> {
                 owner.learnLogKey(reply.logKey());
                 renewal.received(reply);
             }
-            case Message.RenewCertificate _ -> renewal.renewNow();
-            case Message.TrustRoot(var rootCertificate) -> owner.trust(rootCertificate);
-            case Message.RevokedOperators(var serials) -> owner.revoked(serials);
-            case Message.RaftJoined answer -> raftJoined(answer);
-            case Message.MeasureUsage request -> usage.measure(request);
-            case Message.AttachReply reply -> attachments.received(reply);
-            case Message.BackupReply reply ->
+            case CertificateMessage.RenewCertificate _ -> renewal.renewNow();
+            case CertificateMessage.TrustRoot(var rootCertificate) -> owner.trust(rootCertificate);
+            case CertificateMessage.RevokedOperators(var serials) -> owner.revoked(serials);
+            case RoleMessage.RaftJoined answer -> raftJoined(answer);
+            case TaskMessage.MeasureUsage request -> usage.measure(request);
+            case AttachmentMessage.AttachReply reply -> attachments.received(reply);
+            case VolumeMessage.BackupReply reply ->
                     runtime.backups().ifPresent(each -> each.received(reply));
-            case Message.FoundName reply ->
+            case NetworkMessage.FoundName reply ->
                     runtime.directory().ifPresent(each -> each.received(reply));
             case ImageMessage.Reply reply -> images().ifPresent(each -> each.received(reply));
-            case Message.KeepImage(var image) -> images().ifPresent(each -> each.keep(image));
-            case Message.RaftLeft answer -> {
+            case ImageMessage.KeepImage(var image) -> images().ifPresent(each -> each.keep(image));
+            case RoleMessage.RaftLeft answer -> {
                 CompletableFuture<String> waiting = raftLeft.get();
                 if (waiting != null) {
                     waiting.complete(answer.error());

@@ -1,5 +1,6 @@
 package belt.daemon.stream;
 
+import belt.api.JoinMessage;
 import belt.api.Message;
 import belt.api.MessageCodec;
 import belt.core.BeltException;
@@ -55,7 +56,7 @@ public final class Exchange implements AutoCloseable {
     /// Keeps the stream for the session of the node that has joined on it.
     ///
     /// @param proof that the node holds the key of its new certificate
-    public void keepFor(NodeIdentity identity, Message.KeyProof proof) {
+    public void keepFor(NodeIdentity identity, JoinMessage.KeyProof proof) {
         StreamLink.send(stream, proof);
         client.keep(stream, identity);
         kept = true;

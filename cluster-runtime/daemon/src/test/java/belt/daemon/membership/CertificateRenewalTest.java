@@ -3,6 +3,7 @@ package belt.daemon.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.agent.timer.Timer;
+import belt.api.CertificateMessage;
 import belt.api.Message;
 import belt.core.RandomId;
 import belt.core.Secret;
@@ -35,7 +36,7 @@ class CertificateRenewalTest {
     private final NodeIdentity first = signed(ClusterCa.create(time));
     private final CurrentIdentity identity = new CurrentIdentity(first);
     private final List<Instant> requests = new ArrayList<>();
-    private final List<Message.RenewRequest> sent = new ArrayList<>();
+    private final List<CertificateMessage.RenewRequest> sent = new ArrayList<>();
     private boolean hasSession = true;
 
     /// A clock with timers that advances only when the test says so.
@@ -96,8 +97,9 @@ class CertificateRenewalTest {
                 .pem();
     }
 
-    private Message.RenewReply reply(ClusterCa ca, Message.RenewRequest request) {
-        return new Message.RenewReply(
+    private CertificateMessage.RenewReply reply(
+            ClusterCa ca, CertificateMessage.RenewRequest request) {
+        return new CertificateMessage.RenewReply(
                 sign(ca, request.request()), ca.rootPem(), Role.WORKER, Secret.of(""));
     }
 
@@ -108,7 +110,7 @@ class CertificateRenewalTest {
 
     private boolean send(Message message) {
         requests.add(time.instant());
-        if (hasSession && message instanceof Message.RenewRequest request) {
+        if (hasSession && message instanceof CertificateMessage.RenewRequest request) {
             sent.add(request);
         }
         return hasSession;
@@ -234,12 +236,13 @@ class CertificateRenewalTest {
         Instant end = time.instant().plus(Duration.ofHours(hours));
         while (time.instant().isBefore(end)) {
             time.pass(CertificateRenewal.ANSWER.dividedBy(2));
-            for (Message.RenewRequest request : List.copyOf(sent)) {
+            for (CertificateMessage.RenewRequest request : List.copyOf(sent)) {
                 var member = new Member(cluster, CertificateRole.WORKER, node);
                 String issued =
                         ca.sign(request.request(), member, List.of(), Duration.ofHours(1)).pem();
                 renewal.received(
-                        new Message.RenewReply(issued, ca.rootPem(), Role.WORKER, Secret.of("")));
+                        new CertificateMessage.RenewReply(
+                                issued, ca.rootPem(), Role.WORKER, Secret.of("")));
             }
             sent.clear();
             assertThat(identity.get().notAfter()).isAfter(leader.instant());
@@ -296,7 +299,7 @@ class CertificateRenewalTest {
         CertificateRenewal renewal = started();
         renewal.renewNow();
         renewal.received(
-                new Message.RenewReply(
+                new CertificateMessage.RenewReply(
                         sign(replacing, sent.getFirst().request()),
                         replacing.trustedPem(),
                         Role.WORKER,
@@ -320,7 +323,7 @@ class CertificateRenewalTest {
     void keepsTheCertificateIfTheAnswerIsForAnotherKey() {
         CertificateRenewal renewal = started();
         renewal.renewNow();
-        var other = new Message.RenewRequest(CertificateRequest.create().pem());
+        var other = new CertificateMessage.RenewRequest(CertificateRequest.create().pem());
 
         renewal.received(reply(ClusterCa.create(time), other));
 

@@ -1,7 +1,7 @@
 package belt.daemon.simulation;
 
 import belt.agent.volume.ClaimReconciler;
-import belt.api.Message;
+import belt.api.VolumeMessage;
 import belt.control.SteppedCluster;
 import belt.control.volume.VolumeReports;
 import belt.core.BeltException;
@@ -39,7 +39,8 @@ final class SimulatedAgent {
                         id,
                         disk,
                         held -> {
-                            var reply = reports.receive(id, new Message.VolumeReport(0, held));
+                            var reply =
+                                    reports.receive(id, new VolumeMessage.VolumeReport(0, held));
                             cluster.log.commitAll();
                             return reply.join();
                         });

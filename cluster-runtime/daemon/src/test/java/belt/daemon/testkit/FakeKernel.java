@@ -1,8 +1,8 @@
 package belt.daemon.testkit;
 
 import belt.agent.network.StandaloneNetworks;
-import belt.api.Message;
-import belt.api.Message.Endpoint;
+import belt.api.NetworkMessage;
+import belt.api.NetworkMessage.Endpoint;
 import belt.model.Network;
 import belt.overlay.table.NetworkTable;
 import java.util.List;
@@ -19,7 +19,7 @@ final class FakeKernel implements StandaloneNetworks {
         this.engineNetworks = engineNetworks;
     }
 
-    synchronized void apply(Message.NetworkUpdate update) {
+    synchronized void apply(NetworkMessage.NetworkUpdate update) {
         table.apply(update);
     }
 

@@ -5,7 +5,7 @@ import belt.agent.image.NodeImages;
 import belt.agent.task.Executor;
 import belt.agent.usage.TaskMeter;
 import belt.agent.volume.LocalVolumes;
-import belt.api.Message;
+import belt.api.NetworkMessage;
 import belt.core.Sha256;
 import belt.daemon.NodeHost;
 import belt.daemon.TlsFacts;
@@ -257,7 +257,7 @@ public final class FakeMachine {
         }
 
         @Override
-        public CompletableFuture<Void> networks(Message.NetworkUpdate update) {
+        public CompletableFuture<Void> networks(NetworkMessage.NetworkUpdate update) {
             kernel.apply(update);
             return CompletableFuture.completedFuture(null);
         }
@@ -268,7 +268,7 @@ public final class FakeMachine {
         }
 
         @Override
-        public Consumer<Message.IngressTable> forwarder() {
+        public Consumer<NetworkMessage.IngressTable> forwarder() {
             return _ -> {};
         }
 

@@ -1,9 +1,9 @@
 package belt.overlay.desired;
 
-import belt.api.Message.Endpoint;
-import belt.api.Message.EndpointKey;
-import belt.api.Message.NetworkUpdate;
-import belt.api.Message.ServiceKey;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.EndpointKey;
+import belt.api.NetworkMessage.NetworkUpdate;
+import belt.api.NetworkMessage.ServiceKey;
 import belt.model.ServiceId;
 import belt.overlay.table.NetworkTable;
 import belt.overlay.table.NetworkTable.PortKey;

@@ -1,11 +1,11 @@
 package belt.overlay.desired;
 
-import belt.api.Message.Endpoint;
-import belt.api.Message.EndpointKey;
-import belt.api.Message.Gateway;
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.NetworkService;
-import belt.api.Message.ServiceKey;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.EndpointKey;
+import belt.api.NetworkMessage.Gateway;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkService;
+import belt.api.NetworkMessage.ServiceKey;
 import belt.net.Cidr;
 import belt.overlay.desired.KernelEntry.Kind;
 import belt.overlay.host.Host;

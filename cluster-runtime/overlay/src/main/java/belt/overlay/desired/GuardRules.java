@@ -1,6 +1,6 @@
 package belt.overlay.desired;
 
-import belt.api.Message.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkDelivery;
 import belt.net.Cidr;
 import belt.overlay.table.NetworkTable;
 import java.util.Collection;

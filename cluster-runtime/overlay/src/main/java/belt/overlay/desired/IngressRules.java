@@ -1,9 +1,9 @@
 package belt.overlay.desired;
 
-import belt.api.Message.Endpoint;
-import belt.api.Message.MeshPort;
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.ServiceKey;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.MeshPort;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.ServiceKey;
 import belt.overlay.desired.KernelEntry.Kind;
 import belt.overlay.host.Host;
 import belt.overlay.table.NetworkTable;

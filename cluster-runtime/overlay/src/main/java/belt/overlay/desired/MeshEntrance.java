@@ -1,7 +1,7 @@
 package belt.overlay.desired;
 
-import belt.api.Message.Backend;
-import belt.api.Message.MeshPort;
+import belt.api.NetworkMessage.Backend;
+import belt.api.NetworkMessage.MeshPort;
 
 /// How a process of the node that holds a published port reaches the port's tasks on the ingress network, to whose
 /// addresses the node has no route.

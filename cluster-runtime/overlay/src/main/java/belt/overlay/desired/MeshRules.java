@@ -1,8 +1,8 @@
 package belt.overlay.desired;
 
-import belt.api.Message.Backend;
-import belt.api.Message.MeshPort;
-import belt.api.Message.NetworkDelivery;
+import belt.api.NetworkMessage.Backend;
+import belt.api.NetworkMessage.MeshPort;
+import belt.api.NetworkMessage.NetworkDelivery;
 import belt.model.Network.Subnet;
 import belt.net.Cidr;
 import belt.overlay.desired.KernelEntry.Kind;

@@ -1,6 +1,6 @@
 package belt.overlay.diagnosis;
 
-import belt.api.Message.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkDelivery;
 import belt.core.ClusterPorts;
 import belt.linux.HostRoutes;
 import belt.linux.Sysctl;

@@ -1,6 +1,6 @@
 package belt.overlay.host;
 
-import belt.api.Message.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkDelivery;
 
 /// The sizes of a network's packets, from the size that passes between the nodes.
 public final class NetworkMtu {

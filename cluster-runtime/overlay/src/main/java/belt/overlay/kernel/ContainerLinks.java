@@ -1,6 +1,6 @@
 package belt.overlay.kernel;
 
-import belt.api.Message.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkDelivery;
 import belt.core.BeltException;
 import belt.overlay.desired.MacAddress;
 import belt.overlay.host.Host;

@@ -1,6 +1,6 @@
 package belt.overlay.kernel;
 
-import belt.api.Message.Endpoint;
+import belt.api.NetworkMessage.Endpoint;
 import belt.model.Network;
 import belt.model.Network.Subnet;
 import belt.model.Protocol;

@@ -1,9 +1,9 @@
 package belt.overlay.kernel;
 
-import belt.api.Message.MeshPort;
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.NetworkService;
-import belt.api.Message.ServiceKey;
+import belt.api.NetworkMessage.MeshPort;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkService;
+import belt.api.NetworkMessage.ServiceKey;
 import belt.model.ServiceId;
 import belt.overlay.desired.AffectedObjects;
 import belt.overlay.desired.DesiredState;

@@ -1,7 +1,7 @@
 package belt.overlay.kernel;
 
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.NetworkUpdate;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkUpdate;
 import belt.core.Backoff;
 import belt.core.BeltException;
 import belt.model.ServiceId;

@@ -1,9 +1,9 @@
 package belt.overlay.kernel;
 
-import belt.api.Message.Endpoint;
-import belt.api.Message.EndpointKey;
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.NetworkUpdate;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.EndpointKey;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkUpdate;
 import belt.core.BeltException;
 import belt.model.ServiceId;
 import belt.overlay.desired.AffectedObjects;

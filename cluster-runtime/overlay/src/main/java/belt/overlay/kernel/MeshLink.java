@@ -1,6 +1,6 @@
 package belt.overlay.kernel;
 
-import belt.api.Message.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkDelivery;
 import belt.linux.Sysctl;
 import belt.overlay.desired.DesiredState;
 import belt.overlay.desired.Marks;

@@ -1,10 +1,10 @@
 package belt.overlay.kernel;
 
-import belt.api.Message.Endpoint;
-import belt.api.Message.EndpointKey;
-import belt.api.Message.MeshPort;
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.NetworkService;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.EndpointKey;
+import belt.api.NetworkMessage.MeshPort;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkService;
 import belt.core.BeltException;
 import belt.linux.TrackedFlows;
 import belt.model.Protocol;

@@ -1,9 +1,9 @@
 package belt.overlay.kernel;
 
-import belt.api.Message.Endpoint;
-import belt.api.Message.Gateway;
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.SitePeer;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.Gateway;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.SitePeer;
 import belt.overlay.desired.DesiredState;
 import belt.overlay.host.Host;
 import belt.overlay.table.NetworkTable;

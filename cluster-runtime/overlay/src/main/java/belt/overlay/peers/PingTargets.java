@@ -1,11 +1,11 @@
 package belt.overlay.peers;
 
-import belt.api.Message.Backend;
-import belt.api.Message.Endpoint;
-import belt.api.Message.MeshPort;
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.NetworkService;
-import belt.api.Message.ServiceKey;
+import belt.api.NetworkMessage.Backend;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.MeshPort;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkService;
+import belt.api.NetworkMessage.ServiceKey;
 import belt.linux.PingSocket;
 import belt.model.NetworkSpec;
 import belt.net.Cidr;

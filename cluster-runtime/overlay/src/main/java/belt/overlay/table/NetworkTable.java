@@ -1,14 +1,14 @@
 package belt.overlay.table;
 
-import belt.api.Message.Backend;
-import belt.api.Message.Endpoint;
-import belt.api.Message.EndpointKey;
-import belt.api.Message.Gateway;
-import belt.api.Message.MeshPort;
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.NetworkService;
-import belt.api.Message.NetworkUpdate;
-import belt.api.Message.ServiceKey;
+import belt.api.NetworkMessage.Backend;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.EndpointKey;
+import belt.api.NetworkMessage.Gateway;
+import belt.api.NetworkMessage.MeshPort;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkService;
+import belt.api.NetworkMessage.NetworkUpdate;
+import belt.api.NetworkMessage.ServiceKey;
 import belt.model.Protocol;
 import belt.model.ServiceId;
 import java.util.ArrayList;

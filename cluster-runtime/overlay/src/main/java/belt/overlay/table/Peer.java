@@ -1,7 +1,7 @@
 package belt.overlay.table;
 
-import belt.api.Message.Backend;
-import belt.api.Message.Endpoint;
+import belt.api.NetworkMessage.Backend;
+import belt.api.NetworkMessage.Endpoint;
 
 /// Another node, as it is reached through one network.
 ///

@@ -2,7 +2,7 @@ package belt.overlay.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message.Endpoint;
+import belt.api.NetworkMessage.Endpoint;
 import belt.linux.Command;
 import belt.linux.Sysctl;
 import belt.model.Protocol;

@@ -2,7 +2,7 @@ package belt.overlay.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message.EndpointKey;
+import belt.api.NetworkMessage.EndpointKey;
 import belt.linux.Command;
 import belt.overlay.diagnosis.NodeDiagnosis;
 import belt.overlay.diagnosis.TaskKnock;

@@ -2,7 +2,7 @@ package belt.overlay.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message.Gateway;
+import belt.api.NetworkMessage.Gateway;
 import belt.model.Protocol;
 import belt.overlay.desired.MeshEntrance;
 import java.net.Socket;

@@ -1,10 +1,10 @@
 package belt.overlay.kernel;
 
-import belt.api.Message.Endpoint;
-import belt.api.Message.EndpointKey;
-import belt.api.Message.NetworkService;
-import belt.api.Message.NetworkUpdate;
-import belt.api.Message.ServiceKey;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.EndpointKey;
+import belt.api.NetworkMessage.NetworkService;
+import belt.api.NetworkMessage.NetworkUpdate;
+import belt.api.NetworkMessage.ServiceKey;
 import belt.linux.Command;
 import belt.model.Network;
 import belt.model.ServiceId;

@@ -2,8 +2,8 @@ package belt.overlay.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message.Endpoint;
-import belt.api.Message.MeshPort;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.MeshPort;
 import belt.core.Deadline;
 import belt.linux.AddressSet;
 import belt.model.Protocol;

@@ -2,8 +2,8 @@ package belt.overlay.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message.Endpoint;
-import belt.api.Message.SitePeer;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.SitePeer;
 import belt.core.Deadline;
 import belt.linux.Capabilities;
 import belt.linux.Command;

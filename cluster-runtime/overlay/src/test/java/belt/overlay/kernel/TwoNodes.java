@@ -2,9 +2,9 @@ package belt.overlay.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message.Endpoint;
-import belt.api.Message.Gateway;
-import belt.api.Message.NetworkUpdate;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.Gateway;
+import belt.api.NetworkMessage.NetworkUpdate;
 import belt.linux.Capabilities;
 import belt.linux.Command;
 import belt.linux.NetNamespace;

@@ -1,11 +1,11 @@
 package belt.overlay.kernel;
 
-import belt.api.Message.Endpoint;
-import belt.api.Message.EndpointKey;
-import belt.api.Message.Gateway;
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.NetworkUpdate;
-import belt.api.Message.SitePeer;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.EndpointKey;
+import belt.api.NetworkMessage.Gateway;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkUpdate;
+import belt.api.NetworkMessage.SitePeer;
 import belt.linux.Command;
 import belt.linux.NetNamespace;
 import belt.model.Location;

@@ -2,12 +2,12 @@ package belt.overlay.lookup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message.Endpoint;
-import belt.api.Message.EndpointKey;
-import belt.api.Message.Gateway;
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.NetworkUpdate;
-import belt.api.Message.ServingChange;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.EndpointKey;
+import belt.api.NetworkMessage.Gateway;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkUpdate;
+import belt.api.NetworkMessage.ServingChange;
 import belt.model.Meta;
 import belt.model.Network;
 import belt.model.NetworkSpec;

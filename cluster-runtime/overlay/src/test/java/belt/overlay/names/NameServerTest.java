@@ -2,12 +2,12 @@ package belt.overlay.names;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.api.Message.Endpoint;
-import belt.api.Message.EndpointKey;
-import belt.api.Message.NetworkDelivery;
-import belt.api.Message.NetworkService;
-import belt.api.Message.NetworkUpdate;
-import belt.api.Message.ServiceKey;
+import belt.api.NetworkMessage.Endpoint;
+import belt.api.NetworkMessage.EndpointKey;
+import belt.api.NetworkMessage.NetworkDelivery;
+import belt.api.NetworkMessage.NetworkService;
+import belt.api.NetworkMessage.NetworkUpdate;
+import belt.api.NetworkMessage.ServiceKey;
 import belt.model.Meta;
 import belt.model.Network;
 import belt.model.NetworkSpec;

@@ -1,0 +1,385 @@
+package belt.api;
+
+import belt.model.Location;
+import belt.model.Network;
+import belt.model.NodeId;
+import belt.model.Protocol;
+import belt.model.ServiceId;
+import belt.model.TaskId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The cluster's networks, their endpoints and names, and published ports.
+public sealed interface NetworkMessage extends Message {
+    /// ↓ The whole table of ingress ports; replaces the previous one. For nodes that do not support the cluster's
+    /// networks: a plain forwarder serves it there.
+    record IngressTable(List<IngressPort> ports) implements NetworkMessage {
+        public IngressTable {
+            ports = List.copyOf(ports);
+        }
+    }
+
+    /// @param published port on every node
+    record IngressPort(
+            int published, Protocol protocol, ServiceId serviceId, List<Backend> backends) {
+        public IngressPort {
+            backends = List.copyOf(backends);
+        }
+    }
+
+    /// @param address the task's node
+    /// @param port the port on that node that leads to the task
+    /// @param site that of the task's node
+    record Backend(TaskId taskId, NodeId nodeId, String address, int port, String site) {
+        /// On a node of the default site.
+        public Backend(TaskId taskId, NodeId nodeId, String address, int port) {
+            this(taskId, nodeId, address, port, "");
+        }
+    }
+
+    /// ↓ What changed on the networks that this node needs: those of its tasks, and the ingress network.
+    ///
+    /// @param full whether this is the complete set: what is not in it was removed
+    /// @param revision to be sent back in {@link NetworksApplied}
+    /// @param networks new networks; they come before the first task that needs them
+    /// @param removedNetworks ids of networks that the node does not need any more
+    /// @param endpoints new or changed endpoints
+    /// @param removedEndpoints endpoints that no longer exist
+    /// @param services new or changed names and virtual addresses
+    /// @param removedServices services that no longer exist
+    /// @param ports new or changed published ports
+    /// @param removedPorts ports that are no longer published; only the first two components count
+    /// @param gateways new nodes, and nodes whose address changed: client connections may arrive through each
+    /// @param removedGateways numbers of nodes that no longer exist
+    /// @param servingChanges endpoints that the node has, of which nothing else has changed; only to a node that knows
+    ///     lookups
+    record NetworkUpdate(
+            boolean full,
+            long revision,
+            List<NetworkDelivery> networks,
+            List<String> removedNetworks,
+            List<Endpoint> endpoints,
+            List<EndpointKey> removedEndpoints,
+            List<NetworkService> services,
+            List<ServiceKey> removedServices,
+            List<MeshPort> ports,
+            List<MeshPort> removedPorts,
+            List<Gateway> gateways,
+            List<Long> removedGateways,
+            List<ServingChange> servingChanges)
+            implements NetworkMessage {
+        public NetworkUpdate {
+            networks = List.copyOf(networks);
+            removedNetworks = List.copyOf(removedNetworks);
+            endpoints = List.copyOf(endpoints);
+            removedEndpoints = List.copyOf(removedEndpoints);
+            services = List.copyOf(services);
+            removedServices = List.copyOf(removedServices);
+            ports = List.copyOf(ports);
+            removedPorts = List.copyOf(removedPorts);
+            gateways = List.copyOf(gateways);
+            removedGateways = List.copyOf(removedGateways);
+            servingChanges = List.copyOf(servingChanges);
+        }
+
+        /// With every changed endpoint in full.
+        public NetworkUpdate(
+                boolean full,
+                long revision,
+                List<NetworkDelivery> networks,
+                List<String> removedNetworks,
+                List<Endpoint> endpoints,
+                List<EndpointKey> removedEndpoints,
+                List<NetworkService> services,
+                List<ServiceKey> removedServices,
+                List<MeshPort> ports,
+                List<MeshPort> removedPorts,
+                List<Gateway> gateways,
+                List<Long> removedGateways) {
+            this(
+                    full,
+                    revision,
+                    networks,
+                    removedNetworks,
+                    endpoints,
+                    removedEndpoints,
+                    services,
+                    removedServices,
+                    ports,
+                    removedPorts,
+                    gateways,
+                    removedGateways,
+                    List.of());
+        }
+
+        /// The same update with its {@link #servingChanges} among the {@link #endpoints}; withdrawals are left out.
+        ///
+        /// @param known what the node has before it
+        public NetworkUpdate inFull(Function<EndpointKey, Optional<Endpoint>> known) {
+            if (servingChanges.isEmpty()) {
+                return this;
+            }
+            var all = new ArrayList<>(endpoints);
+            for (ServingChange change : servingChanges) {
+                if (change.to() != ServingChange.To.WITHDRAWN) {
+                    boolean serving = change.to() == ServingChange.To.SERVING;
+                    change.keys()
+                            .forEach(key ->
+                                    known.apply(key)
+                                            .ifPresent(each -> all.add(each.withServing(serving))));
+                }
+            }
+            return new NetworkUpdate(
+                    full,
+                    revision,
+                    networks,
+                    removedNetworks,
+                    all,
+                    removedEndpoints,
+                    services,
+                    removedServices,
+                    ports,
+                    removedPorts,
+                    gateways,
+                    removedGateways);
+        }
+
+        public static NetworkUpdate nothing(long revision) {
+            return new NetworkUpdate(
+                    false, revision, List.of(), List.of(), List.of(), List.of(), List.of(),
+                    List.of(), List.of(), List.of(), List.of(), List.of());
+        }
+
+        /// With more changes of endpoints and gateways.
+        public NetworkUpdate plus(
+                List<Endpoint> moreEndpoints,
+                List<EndpointKey> goneEndpoints,
+                List<Gateway> moreGateways,
+                List<Long> goneGateways) {
+            return new NetworkUpdate(
+                    full,
+                    revision,
+                    networks,
+                    removedNetworks,
+                    both(endpoints, moreEndpoints),
+                    both(removedEndpoints, goneEndpoints),
+                    services,
+                    removedServices,
+                    ports,
+                    removedPorts,
+                    both(gateways, moreGateways),
+                    both(removedGateways, goneGateways),
+                    servingChanges);
+        }
+
+        private static <T> List<T> both(List<T> first, List<T> second) {
+            var all = new ArrayList<>(first);
+            all.addAll(second);
+            return all;
+        }
+
+        public NetworkUpdate withNetworks(List<NetworkDelivery> other) {
+            return new NetworkUpdate(
+                    full,
+                    revision,
+                    other,
+                    removedNetworks,
+                    endpoints,
+                    removedEndpoints,
+                    services,
+                    removedServices,
+                    ports,
+                    removedPorts,
+                    gateways,
+                    removedGateways,
+                    servingChanges);
+        }
+
+        public NetworkUpdate withPorts(List<MeshPort> other) {
+            return new NetworkUpdate(
+                    full,
+                    revision,
+                    networks,
+                    removedNetworks,
+                    endpoints,
+                    removedEndpoints,
+                    services,
+                    removedServices,
+                    other,
+                    removedPorts,
+                    gateways,
+                    removedGateways,
+                    servingChanges);
+        }
+    }
+
+    /// Endpoints that begin or cease to take new connections.
+    record ServingChange(String network, To to, List<String> ids) {
+        public enum To {
+            SERVING,
+            RESTING,
+            /// They still exist, but the node hears no more of them.
+            WITHDRAWN
+        }
+
+        public ServingChange {
+            ids = List.copyOf(ids);
+        }
+
+        public List<EndpointKey> keys() {
+            return ids.stream().map(id -> new EndpointKey(network, id)).toList();
+        }
+    }
+
+    /// @param port the UDP port of the cluster's VXLAN traffic
+    /// @param mtu the size of the largest packet that passes between any two nodes; 0 from older leaders
+    /// @param severalSites whether the cluster has more than one site
+    /// @param partial whether nodes are told of only some tasks of its large services, and ask for others
+    record NetworkDelivery(
+            Network network, int port, int mtu, boolean severalSites, boolean partial) {
+        public NetworkDelivery(Network network, int port, int mtu, boolean severalSites) {
+            this(network, port, mtu, severalSites, false);
+        }
+
+        /// In a cluster of one site whose links are not known.
+        public NetworkDelivery(Network network, int port) {
+            this(network, port, 0, false);
+        }
+    }
+
+    /// How a node is reached from other sites.
+    ///
+    /// @param key its public WireGuard key; empty = no traffic between it and other sites
+    record SitePeer(Location location, String key) {}
+
+    record EndpointKey(String network, String id) {}
+
+    /// A task or container with addresses on a network.
+    ///
+    /// @param key its network and its task's or attachment's id
+    /// @param node the number of its node
+    /// @param host the address of its node
+    /// @param addresses without prefix lengths
+    /// @param service null for a standalone container
+    /// @param names names that resolve to this endpoint alone
+    /// @param serving whether new connections may go there
+    /// @param tunnelKey the public WireGuard key of its node if the network is encrypted; empty = no traffic to it
+    /// @param peer its node for other sites; null while the cluster has one site
+    record Endpoint(
+            EndpointKey key,
+            long node,
+            String host,
+            List<String> addresses,
+            @Nullable ServiceId service,
+            List<String> names,
+            boolean serving,
+            String tunnelKey,
+            @Nullable SitePeer peer) {
+        public Endpoint {
+            addresses = List.copyOf(addresses);
+            names = List.copyOf(names);
+        }
+
+        /// An endpoint on a network that is not encrypted.
+        public Endpoint(
+                EndpointKey key,
+                long node,
+                String host,
+                List<String> addresses,
+                @Nullable ServiceId service,
+                List<String> names,
+                boolean serving) {
+            this(key, node, host, addresses, service, names, serving, "", null);
+        }
+
+        /// The same, but without new connections.
+        public Endpoint resting() {
+            return withServing(false);
+        }
+
+        public Endpoint withServing(boolean other) {
+            return other == serving
+                    ? this
+                    : new Endpoint(
+                            key, node, host, addresses, service, names, other, tunnelKey, peer);
+        }
+
+        public Endpoint withTunnelKey(String other) {
+            return new Endpoint(key, node, host, addresses, service, names, serving, other, peer);
+        }
+
+        public Endpoint withPeer(@Nullable SitePeer other) {
+            return new Endpoint(
+                    key, node, host, addresses, service, names, serving, tunnelKey, other);
+        }
+    }
+
+    record ServiceKey(String network, ServiceId service) {}
+
+    /// A service's names on a network.
+    ///
+    /// @param names its own and its aliases
+    /// @param virtualAddresses what they resolve to, without prefix lengths; empty = the endpoints themselves
+    record NetworkService(ServiceKey key, List<String> names, List<String> virtualAddresses) {
+        public NetworkService {
+            names = List.copyOf(names);
+            virtualAddresses = List.copyOf(virtualAddresses);
+        }
+    }
+
+    /// A port that is published on every node.
+    ///
+    /// @param target the port at the service's endpoints on the ingress network
+    /// @param hidesClient whether tasks see the node's address in place of the client's
+    /// @param others tasks that are not on the ingress network: processes on the network of their node, and tasks of
+    ///     older nodes
+    record MeshPort(
+            int published,
+            Protocol protocol,
+            ServiceId service,
+            int target,
+            boolean hidesClient,
+            List<Backend> others) {
+        public MeshPort {
+            others = List.copyOf(others);
+        }
+
+        /// Without the {@link #others} of other sites.
+        public MeshPort within(String site) {
+            List<Backend> near = others.stream().filter(each -> each.site().equals(site)).toList();
+            return new MeshPort(published, protocol, service, target, hidesClient, near);
+        }
+    }
+
+    /// @param node its number
+    /// @param peer the node for other sites; null while the cluster has one site
+    record Gateway(long node, String host, @Nullable SitePeer peer) {
+        /// In a cluster of one site.
+        public Gateway(long node, String host) {
+            this(node, host, null);
+        }
+    }
+
+    /// ↑ The node has applied all network updates up to this revision.
+    record NetworksApplied(long revision) implements NetworkMessage {}
+
+    /// ↑ Asks for the endpoints that have these addresses on a partial network. They arrive in a {@link NetworkUpdate}.
+    record FindAddresses(String network, List<String> addresses) implements NetworkMessage {
+        public FindAddresses {
+            addresses = List.copyOf(addresses);
+        }
+    }
+
+    /// ↑ Which tasks of a partial network's large services have this name?
+    record FindName(long number, String network, String name) implements NetworkMessage {}
+
+    /// ↓ The answer to {@link FindName}.
+    record FoundName(long number, List<String> addresses) implements NetworkMessage {
+        public FoundName {
+            addresses = List.copyOf(addresses);
+        }
+    }
+}

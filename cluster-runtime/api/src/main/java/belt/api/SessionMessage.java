@@ -1,0 +1,115 @@
+package belt.api;
+
+import belt.api.TaskMessage.Assignments;
+import belt.api.TaskMessage.TaskUpdate;
+import belt.api.VolumeMessage.VolumeReport;
+import belt.model.Location;
+import belt.model.NodeDescription;
+import belt.model.NodeId;
+import belt.model.Role;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A node's session with the leader: one stream per node, with mutual TLS.
+public sealed interface SessionMessage extends Message {
+    /// @param cluster host:port for node streams
+    /// @param api host:port of the Docker API; may be empty
+    /// @param site the manager's site, in which these two addresses hold
+    /// @param publicAddress at which other sites reach it; empty if it has none
+    record ManagerAddress(
+            NodeId nodeId, String cluster, String api, String site, String publicAddress) {
+        /// A manager of the default site.
+        public ManagerAddress(NodeId nodeId, String cluster, String api) {
+            this(nodeId, cluster, api, "", "");
+        }
+
+        public Location location() {
+            return new Location(site, publicAddress);
+        }
+
+        /// Where a node of a site reaches its port for node streams.
+        public String clusterFrom(String ownSite) {
+            return location().reach(cluster, ownSite);
+        }
+
+        /// Where a node of a site reaches its Docker API.
+        public String apiFrom(String ownSite) {
+            return location().reach(api, ownSite);
+        }
+    }
+
+    /// ↑ First message of a session: what the node is, and all tasks it knows.
+    record Hello(
+            int oldest,
+            int newest,
+            NodeDescription description,
+            String address,
+            List<TaskUpdate> tasks)
+            implements SessionMessage {
+        public Hello {
+            tasks = List.copyOf(tasks);
+        }
+    }
+
+    /// ↓ The session is established. An {@link Assignments} with `full` follows.
+    ///
+    /// @param version the protocol version of this session
+    /// @param heartbeat the interval at which the node sends {@link Heartbeat}
+    /// @param role the desired role of the node
+    /// @param acceptsVolumeReports whether the leader answers {@link VolumeReport}
+    record Welcome(
+            int version,
+            String sessionId,
+            Duration heartbeat,
+            Role role,
+            List<ManagerAddress> managers,
+            boolean acceptsVolumeReports)
+            implements SessionMessage {
+        public Welcome {
+            managers = List.copyOf(managers);
+        }
+    }
+
+    /// ↓ This manager is not the leader; the first one in the list is, if it is known.
+    record Redirect(List<ManagerAddress> managers) implements SessionMessage {
+        public Redirect {
+            managers = List.copyOf(managers);
+        }
+    }
+
+    /// ↑ Shows that the node is alive. Any other message counts as a heartbeat too.
+    record Heartbeat() implements SessionMessage {}
+
+    /// ↓ Answers a heartbeat.
+    record HeartbeatReply(Duration next) implements SessionMessage {}
+
+    /// ↓ The list of managers changed.
+    record Managers(List<ManagerAddress> managers) implements SessionMessage {
+        public Managers {
+            managers = List.copyOf(managers);
+        }
+    }
+
+    /// ↓ The node was removed: stop, and forget the cluster.
+    record Removed(String text) implements SessionMessage {}
+
+    /// ↑ The node is leaving; its node object becomes DOWN at once.
+    record Leaving() implements SessionMessage {}
+
+    /// ↑ EC2 takes this machine back. Repeated while the notice stands.
+    ///
+    /// @param action `terminate`, `stop` or `hibernate`
+    /// @param at when; null if the notice does not say
+    record SpotNotice(String action, @Nullable Instant at) implements SessionMessage {}
+
+    /// ↓ Asks for an idle stream to each of these managers, on which the next session can begin without a handshake.
+    ///
+    /// @param within each is opened at a random moment of this time
+    record Standby(List<ManagerAddress> managers, Duration within) implements SessionMessage {
+        public Standby {
+            managers = List.copyOf(managers);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package belt.api;
+
+import belt.api.NetworkMessage.NetworkUpdate;
+import belt.core.Bytes;
+import belt.model.NetworkAttachment;
+import belt.model.ServiceId;
+import belt.model.ServiceSpec;
+import belt.model.TaskId;
+import belt.model.TaskState;
+import belt.model.TaskStatus;
+import belt.model.Usage;
+import java.time.Duration;
+import java.util.List;
+
+/// Task assignments and status, and the tasks' secrets, configs and resource usage.
+public sealed interface TaskMessage extends Message {
+    /// ↓ The assignments of the node. Specs come before the first task that needs them and are kept while one does.
+    ///
+    /// @param full whether this is the complete set: tasks that are not in it are to be removed
+    /// @param specs specs that the node may not have yet
+    /// @param tasks tasks to hold, or whose desired state changed
+    /// @param removed tasks to shut down and remove
+    record Assignments(
+            boolean full, List<SpecDelivery> specs, List<AssignedTask> tasks, List<TaskId> removed)
+            implements TaskMessage {
+        public Assignments {
+            specs = List.copyOf(specs);
+            tasks = List.copyOf(tasks);
+            removed = List.copyOf(removed);
+        }
+    }
+
+    /// @param version spec version
+    record SpecDelivery(ServiceId serviceId, long version, ServiceSpec spec) {}
+
+    /// @param desired the desired state
+    /// @param attachments its addresses on the cluster's networks, which an earlier {@link NetworkUpdate} has described
+    record AssignedTask(
+            TaskId id,
+            ServiceId serviceId,
+            long specVersion,
+            long slot,
+            TaskState desired,
+            List<NetworkAttachment> attachments) {
+        public AssignedTask {
+            attachments = List.copyOf(attachments);
+        }
+
+        /// A task on no network of the cluster.
+        public AssignedTask(
+                TaskId id, ServiceId serviceId, long specVersion, long slot, TaskState desired) {
+            this(id, serviceId, specVersion, slot, desired, List.of());
+        }
+    }
+
+    /// ↑ Status updates of tasks, collected over several milliseconds.
+    record TaskUpdates(List<TaskUpdate> updates) implements TaskMessage {
+        public TaskUpdates {
+            updates = List.copyOf(updates);
+        }
+    }
+
+    record TaskUpdate(TaskId id, TaskStatus status) {}
+
+    /// ↑ A task of this node needs a secret or config that its service refers to.
+    ///
+    /// @param file its id
+    record FileRequest(TaskId task, String file) implements TaskMessage {}
+
+    /// ↓ The content, or an error; `error` is empty on success.
+    ///
+    /// @param template expands the content on the node; empty = no templating
+    record FileReply(TaskId task, String file, String template, Bytes content, String error)
+            implements TaskMessage {}
+
+    /// ↓ Measure the running tasks of these services, and answer when that is done.
+    ///
+    /// @param window how long to measure
+    /// @param minAge tasks that have run for less are left out
+    /// @param byTask whether to report each task, and not the sum for each service
+    record MeasureUsage(
+            long number, List<ServiceId> services, Duration window, Duration minAge, boolean byTask)
+            implements TaskMessage {
+        public MeasureUsage {
+            services = List.copyOf(services);
+        }
+    }
+
+    /// ↑ The answer to {@link MeasureUsage}.
+    record UsageReport(long number, List<Usage> usages) implements TaskMessage {
+        public UsageReport {
+            usages = List.copyOf(usages);
+        }
+    }
+}

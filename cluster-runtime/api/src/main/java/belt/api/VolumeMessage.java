@@ -1,0 +1,55 @@
+package belt.api;
+
+import belt.model.NodeVolumes;
+import belt.model.TaskId;
+import belt.model.VolumeClaim;
+import belt.model.backup.BackupEvent;
+import belt.model.backup.BackupPlan;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Volume reports, claims and backups.
+public sealed interface VolumeMessage extends Message {
+    /// ↑ The volumes on the node's disk.
+    record VolumeReport(long number, NodeVolumes volumes) implements VolumeMessage {}
+
+    /// ↓ Answers a {@link VolumeReport}.
+    ///
+    /// @param stored false if the report is to be repeated later, because a manager is too old for it or a claim changed meanwhile
+    /// @param claims those that name this node or one of its volumes
+    /// @param conflicts by volume: why no task may start until the operator has chosen a copy
+    record VolumeClaims(
+            long number, boolean stored, List<VolumeClaim> claims, Map<String, String> conflicts)
+            implements VolumeMessage {
+        public VolumeClaims {
+            claims = List.copyOf(claims);
+            conflicts = Map.copyOf(conflicts);
+        }
+    }
+
+    /// ↓ A claim that concerns this node has changed: send a {@link VolumeReport}.
+    record ClaimsChanged() implements VolumeMessage {}
+
+    /// ↓ Asks what is on the node's disk now. A node that cannot tell does not answer.
+    record ListVolumes(long number) implements VolumeMessage {}
+
+    /// ↑ Answers {@link ListVolumes}.
+    record VolumeList(long number, NodeVolumes volumes) implements VolumeMessage {}
+
+    /// ↑ Asks for the plan of a backup task.
+    ///
+    /// @param event to be stored; null for none
+    /// @param lockOwners host names from repository locks
+    record BackupCall(
+            long number, TaskId task, @Nullable BackupEvent event, List<String> lockOwners)
+            implements VolumeMessage {}
+
+    /// ↓ The answer to {@link BackupCall}.
+    ///
+    /// @param plan null if there is an error
+    /// @param running whether each lock owner is running, where that is known
+    record BackupReply(
+            long number, @Nullable BackupPlan plan, Map<String, Boolean> running, String error)
+            implements VolumeMessage {}
+}
