@@ -19,6 +19,7 @@
     <module>cluster-runtime/core</module>
     <module>cluster-runtime/net</module>
     <module>cluster-runtime/model</module>
+    <module>cluster-runtime/spec</module>
     <module>cluster-runtime/store</module>
     <module>cluster-runtime/raft</module>
     <module>cluster-runtime/pki</module>
@@ -103,6 +104,7 @@
       <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-model</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>belt</groupId><artifactId>belt-spec</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>belt</groupId><artifactId>belt-pki</artifactId><version>${project.version}</version></dependency>

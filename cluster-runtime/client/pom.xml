@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-model</artifactId></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-spec</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-pki</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>belt</groupId><artifactId>belt-model</artifactId></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-spec</artifactId></dependency>
     <dependency><groupId>belt</groupId><artifactId>belt-store</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-unixdomain-server</artifactId></dependency>

@@ -27,6 +27,7 @@ class ArchitectureTest extends ArchitectureContract {
                             List.of(
                                     "belt.client..",
                                     "belt.model..",
+                                    "belt.spec..",
                                     "belt.provision..",
                                     "belt.templates..",
                                     "belt.provider",
@@ -39,6 +40,7 @@ class ArchitectureTest extends ArchitectureContract {
                                     "belt.operations..",
                                     "belt.client..",
                                     "belt.model..",
+                                    "belt.spec..",
                                     "belt.gateway..",
                                     "belt.provision..",
                                     "belt.playbooks..",
@@ -94,9 +96,11 @@ class ArchitectureTest extends ArchitectureContract {
                                     "belt.provider",
                                     "belt.pki..",
                                     "belt.templates..")),
-                    Map.entry("belt.gateway..", List.of("belt.http..", "belt.client..")),
+                    Map.entry(
+                            "belt.gateway..",
+                            List.of("belt.http..", "belt.client..", "belt.spec..")),
                     Map.entry("belt.templates..", List.of("io.pebbletemplates..")),
-                    Map.entry("belt.client..", List.of("belt.model..")));
+                    Map.entry("belt.client..", List.of("belt.model..", "belt.spec..")));
 
     @Override
     protected Map<String, List<String>> mayImport() {

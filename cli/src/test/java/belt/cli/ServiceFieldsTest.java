@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.client.JsonObject;
 import belt.client.ServiceDocument;
 import belt.client.ServiceField;
-import belt.http.dto.Fields;
-import belt.http.dto.ServiceJson;
-import belt.http.dto.ServiceSpecReader;
-import belt.http.json.JsonWriter;
+import belt.http.json.JsonBodies;
 import belt.model.ServiceSpec;
+import belt.spec.json.ServiceSpecJson;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
@@ -50,15 +48,15 @@ class ServiceFieldsTest {
             assertThat(sample.find(field)).as("the sample's " + field).isPresent();
             copy = copy.withFrom(sample, field);
         }
-        return ServiceSpecReader.read(Fields.parse(copy.json().bytes()));
+        return ServiceSpecJson.read(JsonBodies.parse(copy.json().bytes()));
     }
 
     @Test
     void everyComponentOfTheModelCanBeSet() throws Exception {
         ServiceSpec full = sent();
         ServiceSpec blank =
-                ServiceSpecReader.read(
-                        Fields.parse(
+                ServiceSpecJson.read(
+                        JsonBodies.parse(
                                 JsonObject.empty()
                                         .put(Map.of(), ServiceField.container())
                                         .bytes()));
@@ -85,8 +83,9 @@ class ServiceFieldsTest {
     @Test
     void everyFieldComesBack() throws Exception {
         ServiceSpec spec = sent();
-        byte[] written = JsonWriter.bytes(json -> json.object(o -> ServiceJson.spec(o, spec)));
-        assertThat(ServiceSpecReader.read(Fields.parse(written))).isEqualTo(spec);
+        byte[] written =
+                JsonBodies.bytes(json -> json.object(o -> ServiceSpecJson.members(o, spec)));
+        assertThat(ServiceSpecJson.read(JsonBodies.parse(written))).isEqualTo(spec);
         ServiceDocument answer = document(written);
         assertThat(ServiceField.values())
                 .allSatisfy(field -> assertThat(answer.find(field)).isPresent());

@@ -3,7 +3,12 @@ package belt.client;
 import static belt.client.ApiRequests.word;
 
 import belt.core.BeltException;
+import belt.core.Bytes;
+import belt.model.FileSpec;
+import belt.spec.json.SpecCodec;
+import java.util.Base64;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// The cluster's secrets and configs.
 public final class FileClient {
@@ -54,6 +59,27 @@ public final class FileClient {
         } catch (BeltException.InvalidInput _) {
             return false;
         }
+    }
+
+    /// @return the new secret's or config's id
+    public String create(FileSpec spec) {
+        String path = SharedFile.Kind.of(spec.kind()).path() + "/create";
+        return api.object(api.post(path, Specs.encode(SpecCodec.file(spec.kind()), spec)))
+                .text("ID");
+    }
+
+    /// Changes a file's labels. The API rejects other changes.
+    public void change(SharedFile seen, UnaryOperator<FileSpec> change) {
+        api.post(
+                seen.kind().path() + "/" + word(seen.id()) + "/update?version=" + seen.version(),
+                Specs.update(
+                        SpecCodec.file(seen.kind().fileKind()),
+                        seen.document().object("Spec"),
+                        change));
+    }
+
+    public boolean hasContent(SharedFile file, Bytes content) {
+        return hasContent(file, Base64.getEncoder().encodeToString(content.toArray()));
     }
 
     public void remove(SharedFile.Kind kind, String id) {

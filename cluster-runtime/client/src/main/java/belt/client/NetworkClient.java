@@ -2,6 +2,8 @@ package belt.client;
 
 import static belt.client.ApiRequests.word;
 
+import belt.model.NetworkSpec;
+import belt.spec.json.SpecCodec;
 import java.util.List;
 
 /// The cluster's networks.
@@ -21,6 +23,12 @@ public final class NetworkClient {
     /// @return the new network's id
     public String create(JsonObject body) {
         return api.object(api.post("/networks/create", body)).text("Id");
+    }
+
+    /// @return the new network's id
+    public String create(NetworkSpec spec) {
+        return api.object(api.post("/networks/create", Specs.encode(SpecCodec.NETWORK, spec)))
+                .text("Id");
     }
 
     public void remove(String id) {

@@ -1,5 +1,7 @@
 package belt.client;
 
+import belt.model.NetworkSpec;
+import belt.spec.json.SpecCodec;
 import java.util.Map;
 
 /// A network.
@@ -37,5 +39,10 @@ public record NetworkSummary(
     /// Whether it belongs to the cluster, not to one node.
     public boolean swarm() {
         return scope.equals(SWARM);
+    }
+
+    /// Includes the subnets and options that the cluster has assigned.
+    public NetworkSpec spec() {
+        return Specs.decode(SpecCodec.NETWORK, document);
     }
 }

@@ -1,6 +1,11 @@
 package belt.client;
 
+import belt.model.PortConfig;
+import belt.model.Protocol;
+import belt.model.PublishMode;
+import belt.model.ServiceSpec;
 import java.util.List;
+import java.util.Locale;
 
 /// A port that a service publishes.
 ///
@@ -68,6 +73,28 @@ public record PublishedPort(int published, int target, String protocol, boolean 
     /// Replaces the published ports of a spec.
     public static JsonObject put(List<PublishedPort> ports, JsonObject spec) {
         return spec.put(ports.stream().map(PublishedPort::json).toList(), "EndpointSpec", "Ports");
+    }
+
+    public static PublishedPort of(PortConfig port) {
+        return new PublishedPort(
+                port.published(),
+                port.target(),
+                port.protocol().name().toLowerCase(Locale.ROOT),
+                port.mode() == PublishMode.HOST);
+    }
+
+    /// The published ports of a spec.
+    public static List<PublishedPort> in(ServiceSpec spec) {
+        return spec.ports().stream().map(PublishedPort::of).toList();
+    }
+
+    public PortConfig config() {
+        return new PortConfig(
+                "",
+                Protocol.valueOf(protocol.toUpperCase(Locale.ROOT)),
+                target,
+                published,
+                host ? PublishMode.HOST : PublishMode.INGRESS);
     }
 
     /// Whether it is published on every node, with a known port number.

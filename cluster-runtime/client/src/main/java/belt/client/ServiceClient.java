@@ -9,6 +9,8 @@ import belt.client.usage.ScalingSummary;
 import belt.client.usage.UsageSummary;
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.model.ServiceSpec;
+import belt.spec.json.SpecCodec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +89,31 @@ public final class ServiceClient {
             api.send("POST", servicePath(seen), spec, registryAuth(login));
             return seen;
         });
+    }
+
+    /// @return the new service's id
+    public String create(ServiceSpec spec) {
+        return create(spec, NO_LOGIN);
+    }
+
+    /// @param login the nodes' credentials for the image's registry, as in the API's `X-Registry-Auth`; empty for none
+    public String create(ServiceSpec spec, Secret login) {
+        return create(Specs.encode(SpecCodec.SERVICE, spec), login);
+    }
+
+    /// Reads a service's spec, changes it and writes it back, and retries on a version conflict. Settings that this
+    /// version does not know are preserved.
+    ///
+    /// @param name id, name, or id prefix
+    /// @return the service before the change
+    public ServiceSummary changeTyped(String name, UnaryOperator<ServiceSpec> change) {
+        return changeTyped(name, change, NO_LOGIN);
+    }
+
+    /// @param login as in {@link #create(ServiceSpec, Secret)}; if empty, the service keeps its credentials
+    public ServiceSummary changeTyped(
+            String name, UnaryOperator<ServiceSpec> change, Secret login) {
+        return change(name, stored -> Specs.update(SpecCodec.SERVICE, stored, change), login);
     }
 
     /// Reverts a service to its spec before the last update.

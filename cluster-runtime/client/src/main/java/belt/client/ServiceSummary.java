@@ -1,8 +1,15 @@
 package belt.client;
 
 import belt.core.Words;
+import belt.model.NetworkAttachment;
+import belt.model.ServiceMode;
+import belt.model.ServiceSpec;
+import belt.model.UpdateStatus;
 import belt.model.scale.Autoscale;
 import belt.model.schedule.Schedule;
+import belt.spec.json.SpecCodec;
+import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,12 +35,37 @@ public record ServiceSummary(
         long running,
         long desired,
         List<PublishedPort> ports,
+        ServiceSpec typedSpec,
         JsonObject document) {
     public ServiceSummary {
         ports = List.copyOf(ports);
     }
 
-    static ServiceSummary of(JsonObject service) {
+    public ServiceSummary(
+            String id,
+            long version,
+            String name,
+            String mode,
+            String image,
+            long running,
+            long desired,
+            List<PublishedPort> ports,
+            JsonObject document) {
+        this(
+                id,
+                version,
+                name,
+                mode,
+                image,
+                running,
+                desired,
+                ports,
+                Specs.decode(SpecCodec.SERVICE, document.object("Spec")),
+                document);
+    }
+
+    /// Decodes a service object of the API.
+    public static ServiceSummary of(JsonObject service) {
         boolean counted = service.has("ServiceStatus");
         return new ServiceSummary(
                 service.text("ID"),
@@ -145,5 +177,73 @@ public record ServiceSummary(
     /// Whether its tasks are too many to be read at once.
     public boolean isLarge() {
         return mode().equals("replicated") && Math.max(desired(), running()) > 5_000;
+    }
+
+    /// How many tasks a spec asks for, in words: `2 replicas`, `one on every node`.
+    public static String describeMode(ServiceSpec spec) {
+        String cron = spec.labels().get(Schedule.CRON);
+        if (cron != null) {
+            return (spec.mode().isPerNode() ? "a job on every node" : "a job")
+                    + " with the schedule "
+                    + cron;
+        }
+        if (spec.mode().isPerNode()) {
+            return spec.global() ? "one on every node" : "a job, once on every node";
+        }
+        if (spec.mode() instanceof ServiceMode.ReplicatedJob job) {
+            return "a job, " + Words.count((int) job.totalCompletions(), "run");
+        }
+        return spec.autoscale()
+                .map(scale -> scale.range() + " replicas by load")
+                .orElseGet(() -> Words.count((int) spec.replicas(), "replica"));
+    }
+
+    /// The spec that a rollback restores.
+    public Optional<ServiceSpec> previousSpec() {
+        return document.has("PreviousSpec")
+                ? Optional.of(Specs.decode(SpecCodec.SERVICE, document.object("PreviousSpec")))
+                : Optional.empty();
+    }
+
+    /// The last update, if there was one. A state that only a newer manager knows counts as in progress.
+    public Optional<UpdateStatus> updateStatus() {
+        JsonObject status = document.object("UpdateStatus");
+        if (status.text("State").isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new UpdateStatus(
+                        Arrays.stream(UpdateStatus.State.values())
+                                .filter(state ->
+                                        state.name().equalsIgnoreCase(status.text("State")))
+                                .findFirst()
+                                .orElse(UpdateStatus.State.UPDATING),
+                        time(status, "StartedAt"),
+                        status.has("CompletedAt") ? time(status, "CompletedAt") : null,
+                        status.text("Message")));
+    }
+
+    /// Identifies the current run of a job.
+    public long jobIteration() {
+        return document.number("JobStatus", "JobIteration", "Index");
+    }
+
+    public Instant createdAt() {
+        return time(document, "CreatedAt");
+    }
+
+    public Instant updatedAt() {
+        return time(document, "UpdatedAt");
+    }
+
+    private static Instant time(JsonObject object, String name) {
+        return object.has(name) ? Instant.parse(object.text(name)) : Instant.EPOCH;
+    }
+
+    public List<NetworkAttachment> virtualAddresses() {
+        return document.objects("Endpoint", "VirtualIPs").stream()
+                .map(each ->
+                        new NetworkAttachment(each.text("NetworkID"), List.of(each.text("Addr"))))
+                .toList();
     }
 }

@@ -1,5 +1,8 @@
 package belt.client;
 
+import belt.model.FileKind;
+import belt.model.FileSpec;
+import belt.spec.json.SpecCodec;
 import java.util.Map;
 
 /// A secret or a config: a small file that the cluster keeps for its services.
@@ -42,6 +45,14 @@ public record SharedFile(
             return word;
         }
 
+        public static Kind of(FileKind kind) {
+            return kind == FileKind.SECRET ? SECRET : CONFIG;
+        }
+
+        public FileKind fileKind() {
+            return this == SECRET ? FileKind.SECRET : FileKind.CONFIG;
+        }
+
         String path() {
             return "/" + word + "s";
         }
@@ -60,5 +71,10 @@ public record SharedFile(
                 file.textMap("Spec", "Labels"),
                 file.text("Spec", "Data"),
                 file);
+    }
+
+    /// The content of a secret is empty.
+    public FileSpec spec() {
+        return Specs.decode(SpecCodec.file(kind.fileKind()), document.object("Spec"));
     }
 }

@@ -22,6 +22,7 @@ class ArchitectureTest extends ArchitectureContract {
                     entry("belt.core..", List.of("org.snakeyaml..")),
                     entry("belt.net..", List.of()),
                     entry("belt.model..", List.of()),
+                    entry("belt.spec..", List.of("belt.model..", "belt.net..")),
                     entry("belt.store..", and(STATE, "belt.net..")),
                     entry("belt.raft..", and(STATE, "org.apache.ratis..", "belt.pki..")),
                     entry("belt.pki..", List.of("org.bouncycastle..")),
@@ -59,6 +60,7 @@ class ArchitectureTest extends ArchitectureContract {
                             and(
                                     STATE,
                                     "belt.net..",
+                                    "belt.spec..",
                                     "org.eclipse.jetty..",
                                     "com.fasterxml.jackson..",
                                     "belt.pki..")));

@@ -16,8 +16,7 @@ import belt.core.RandomId;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
-import belt.http.dto.Fields;
-import belt.http.dto.ServiceSpecReader;
+import belt.http.json.JsonBodies;
 import belt.model.Cluster;
 import belt.model.EngineDescription;
 import belt.model.Membership;
@@ -36,6 +35,8 @@ import belt.pki.CertificateRequest;
 import belt.pki.JoinToken;
 import belt.pki.NodeIdentity;
 import belt.pki.tls.TokenCheck;
+import belt.spec.json.Fields;
+import belt.spec.json.ServiceSpecJson;
 import belt.store.Action;
 import belt.store.SoftChange;
 import belt.transport.CloseCause;
@@ -64,7 +65,7 @@ class WorkerIsolationTest {
     private final TestNode one = cluster.node("node1");
 
     private static Fields json(String text) {
-        return Fields.parse(text.getBytes(StandardCharsets.UTF_8));
+        return JsonBodies.parse(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /// A node without a process, which is ready for tasks.
@@ -100,7 +101,7 @@ class WorkerIsolationTest {
         ServiceId service =
                 cluster.control()
                         .createService(
-                                ServiceSpecReader.read(
+                                ServiceSpecJson.read(
                                         json(
                                                 """
                                                 {"Name":"%s","Labels":{"a":"%s-label"},"TaskTemplate":{"Runtime":"belt/exec",

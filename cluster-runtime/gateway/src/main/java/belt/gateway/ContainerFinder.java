@@ -1,7 +1,7 @@
 package belt.gateway;
 
 import belt.client.JsonObject;
-import belt.http.server.ApiError;
+import belt.spec.ApiError;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

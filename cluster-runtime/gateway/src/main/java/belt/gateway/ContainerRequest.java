@@ -5,7 +5,7 @@ import belt.core.json.Json;
 import belt.core.json.JsonReader;
 import belt.gateway.placement.Expression;
 import belt.gateway.placement.Need;
-import belt.http.server.ApiError;
+import belt.spec.ApiError;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package belt.gateway;
 
 import belt.client.JsonObject;
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
+import belt.spec.ApiError;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

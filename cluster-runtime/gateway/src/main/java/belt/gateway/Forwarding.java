@@ -1,8 +1,8 @@
 package belt.gateway;
 
 import belt.http.relay.RemoteEngine;
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
+import belt.spec.ApiError;
 import java.io.IOException;
 
 /// Passes a request on to one engine, with its streams.

@@ -2,13 +2,13 @@ package belt.gateway;
 
 import belt.core.BeltException;
 import belt.gateway.placement.Placement;
-import belt.http.server.ApiError;
 import belt.http.server.ApiHandler;
 import belt.http.server.ApiServer;
 import belt.http.server.ClientRights;
 import belt.http.server.Exchange;
 import belt.http.server.Listener;
 import belt.http.server.Router;
+import belt.spec.ApiError;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

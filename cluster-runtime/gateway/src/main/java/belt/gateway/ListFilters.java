@@ -2,8 +2,8 @@ package belt.gateway;
 
 import belt.client.JsonObject;
 import belt.core.json.Json;
-import belt.http.server.ApiError;
 import belt.http.server.Query;
+import belt.spec.ApiError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

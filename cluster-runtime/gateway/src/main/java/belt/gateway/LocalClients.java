@@ -1,8 +1,8 @@
 package belt.gateway;
 
-import belt.http.server.ApiError;
 import belt.http.server.ApiHandler;
 import belt.http.server.Exchange;
+import belt.spec.ApiError;
 import java.io.IOException;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package belt.gateway;
 
 import belt.client.JsonObject;
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
+import belt.spec.ApiError;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

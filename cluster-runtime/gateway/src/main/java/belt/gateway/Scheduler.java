@@ -3,7 +3,7 @@ package belt.gateway;
 import belt.gateway.placement.Candidate;
 import belt.gateway.placement.Need;
 import belt.gateway.placement.Placement;
-import belt.http.server.ApiError;
+import belt.spec.ApiError;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package belt.gateway;
 
-import belt.http.server.ApiError;
 import belt.http.server.Query;
+import belt.spec.ApiError;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

@@ -144,6 +144,11 @@ public record ContainerSpec(
                 Privileges.NONE);
     }
 
+    /// A builder with nothing set.
+    public static ContainerSpecBuilder builder() {
+        return new ContainerSpecBuilder();
+    }
+
     /// A builder that starts with the values of this spec.
     public ContainerSpecBuilder change() {
         return new ContainerSpecBuilder(this);

@@ -5,30 +5,56 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Builds a changed copy of a {@link ContainerSpec}. Not thread-safe.
+/// Builds a {@link ContainerSpec}. Not thread-safe.
 public final class ContainerSpecBuilder {
-    private final ContainerSpec from;
-    private String image;
-    private String hostname;
-    private List<String> env;
+    private String image = "";
+    private Map<String, String> labels = Map.of();
+    private List<String> command = List.of();
+    private List<String> args = List.of();
+    private String hostname = "";
+    private List<String> env = List.of();
+    private String dir = "";
+    private String user = "";
+    private List<String> groups = List.of();
+    private boolean tty;
+    private boolean openStdin;
+    private boolean readOnly;
+    private String stopSignal = "";
     private @Nullable Duration stopGracePeriod;
-    private List<Mount> mounts;
-    private List<FileReference> secrets;
-    private List<FileReference> configs;
+    private @Nullable Boolean init;
+    private List<String> hosts = List.of();
+    private List<Mount> mounts = List.of();
+    private List<FileReference> secrets = List.of();
+    private List<FileReference> configs = List.of();
     private @Nullable Healthcheck healthcheck;
-    private ContainerSpec.Dns dns;
-    private Map<String, String> sysctls;
-    private List<String> capabilityAdd;
-    private List<String> capabilityDrop;
-    private List<String> ulimits;
+    private ContainerSpec.Dns dns = ContainerSpec.Dns.NONE;
+    private Map<String, String> sysctls = Map.of();
+    private List<String> capabilityAdd = List.of();
+    private List<String> capabilityDrop = List.of();
+    private List<String> ulimits = List.of();
+    private String isolation = "";
     private long oomScoreAdj;
+    private Privileges privileges = Privileges.NONE;
+
+    ContainerSpecBuilder() {}
 
     ContainerSpecBuilder(ContainerSpec from) {
-        this.from = from;
         image = from.image();
+        labels = from.labels();
+        command = from.command();
+        args = from.args();
         hostname = from.hostname();
         env = from.env();
+        dir = from.dir();
+        user = from.user();
+        groups = from.groups();
+        tty = from.tty();
+        openStdin = from.openStdin();
+        readOnly = from.readOnly();
+        stopSignal = from.stopSignal();
         stopGracePeriod = from.stopGracePeriod();
+        init = from.init();
+        hosts = from.hosts();
         mounts = from.mounts();
         secrets = from.secrets();
         configs = from.configs();
@@ -38,11 +64,28 @@ public final class ContainerSpecBuilder {
         capabilityAdd = from.capabilityAdd();
         capabilityDrop = from.capabilityDrop();
         ulimits = from.ulimits();
+        isolation = from.isolation();
         oomScoreAdj = from.oomScoreAdj();
+        privileges = from.privileges();
     }
 
     public ContainerSpecBuilder image(String value) {
         image = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder labels(Map<String, String> value) {
+        labels = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder command(List<String> value) {
+        command = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder args(List<String> value) {
+        args = value;
         return this;
     }
 
@@ -56,8 +99,53 @@ public final class ContainerSpecBuilder {
         return this;
     }
 
+    public ContainerSpecBuilder dir(String value) {
+        dir = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder user(String value) {
+        user = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder groups(List<String> value) {
+        groups = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder tty(boolean value) {
+        tty = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder openStdin(boolean value) {
+        openStdin = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder readOnly(boolean value) {
+        readOnly = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder stopSignal(String value) {
+        stopSignal = value;
+        return this;
+    }
+
     public ContainerSpecBuilder stopGracePeriod(@Nullable Duration value) {
         stopGracePeriod = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder init(@Nullable Boolean value) {
+        init = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder hosts(List<String> value) {
+        hosts = value;
         return this;
     }
 
@@ -106,29 +194,39 @@ public final class ContainerSpecBuilder {
         return this;
     }
 
+    public ContainerSpecBuilder isolation(String value) {
+        isolation = value;
+        return this;
+    }
+
     public ContainerSpecBuilder oomScoreAdj(long value) {
         oomScoreAdj = value;
+        return this;
+    }
+
+    public ContainerSpecBuilder privileges(Privileges value) {
+        privileges = value;
         return this;
     }
 
     public ContainerSpec build() {
         return new ContainerSpec(
                 image,
-                from.labels(),
-                from.command(),
-                from.args(),
+                labels,
+                command,
+                args,
                 hostname,
                 env,
-                from.dir(),
-                from.user(),
-                from.groups(),
-                from.tty(),
-                from.openStdin(),
-                from.readOnly(),
-                from.stopSignal(),
+                dir,
+                user,
+                groups,
+                tty,
+                openStdin,
+                readOnly,
+                stopSignal,
                 stopGracePeriod,
-                from.init(),
-                from.hosts(),
+                init,
+                hosts,
                 mounts,
                 secrets,
                 configs,
@@ -138,8 +236,8 @@ public final class ContainerSpecBuilder {
                 capabilityAdd,
                 capabilityDrop,
                 ulimits,
-                from.isolation(),
+                isolation,
                 oomScoreAdj,
-                from.privileges());
+                privileges);
     }
 }

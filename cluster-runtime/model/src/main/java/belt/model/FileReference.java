@@ -9,4 +9,8 @@ package belt.model;
 /// @param gid group
 /// @param mode permission bits
 public record FileReference(
-        String id, String name, String target, String uid, String gid, long mode) {}
+        String id, String name, String target, String uid, String gid, long mode) {
+    public FileReference withId(String other) {
+        return new FileReference(other, name, target, uid, gid, mode);
+    }
+}

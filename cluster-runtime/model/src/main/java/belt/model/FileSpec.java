@@ -18,4 +18,12 @@ public record FileSpec(
     public FileSpec {
         labels = Map.copyOf(labels);
     }
+
+    public FileSpec withName(String other) {
+        return new FileSpec(kind, other, labels, template, content);
+    }
+
+    public FileSpec withLabels(Map<String, String> other) {
+        return new FileSpec(kind, name, other, template, content);
+    }
 }

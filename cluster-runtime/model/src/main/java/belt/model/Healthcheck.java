@@ -11,6 +11,11 @@ public record Healthcheck(
         Duration startPeriod,
         Duration startInterval,
         long retries) {
+    /// Inherits everything from the image.
+    public static final Healthcheck INHERITED =
+            new Healthcheck(
+                    List.of(), Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
+
     public Healthcheck {
         test = List.copyOf(test);
     }

@@ -36,6 +36,11 @@ public record Mount(
             Pattern.compile(
                     "/|.*\\.sock|/etc/(localtime|timezone|hostname)|/var/lib/docker(/volumes|/containers)?/?|/var/log/?|/(dev|proc|sys|run|var/run|lib/modules)(/.*)?");
 
+    /// A mount without options.
+    public static Mount of(String type, String source, String target, boolean readOnly) {
+        return new Mount(type, source, target, readOnly, "", "", false, false, null, null);
+    }
+
     /// Whether containers bind this path to access their node rather than to store data.
     public static boolean isSystemPath(String path) {
         return SYSTEM_PATH.matcher(path).matches();
@@ -88,5 +93,47 @@ public record Mount(
         public TmpfsOptions {
             flags = List.copyOf(flags);
         }
+    }
+
+    public Mount withSource(String other) {
+        return new Mount(
+                type,
+                other,
+                target,
+                readOnly,
+                consistency,
+                propagation,
+                nonRecursive,
+                createMountpoint,
+                volume,
+                tmpfs);
+    }
+
+    public Mount withVolume(@Nullable VolumeOptions other) {
+        return new Mount(
+                type,
+                source,
+                target,
+                readOnly,
+                consistency,
+                propagation,
+                nonRecursive,
+                createMountpoint,
+                other,
+                tmpfs);
+    }
+
+    public Mount withTmpfs(@Nullable TmpfsOptions other) {
+        return new Mount(
+                type,
+                source,
+                target,
+                readOnly,
+                consistency,
+                propagation,
+                nonRecursive,
+                createMountpoint,
+                volume,
+                other);
     }
 }

@@ -43,6 +43,13 @@ public record NetworkSpec(
         ranges = List.copyOf(ranges);
     }
 
+    /// An overlay network with default settings.
+    public static NetworkSpec overlay(String name) {
+        return new NetworkSpec(
+                name, Map.of(), OVERLAY, Map.of(), false, false, false, false, "default", Map.of(),
+                List.of(), "");
+    }
+
     /// Whether its traffic between nodes is encrypted. As in Docker, the option's value does not matter.
     public boolean encrypted() {
         return driver.equals(OVERLAY) && driverOptions.containsKey(ENCRYPTED);
@@ -59,5 +66,21 @@ public record NetworkSpec(
         public Range {
             reserved = Map.copyOf(reserved);
         }
+    }
+
+    public NetworkSpec withLabels(Map<String, String> other) {
+        return new NetworkSpec(
+                name,
+                other,
+                driver,
+                driverOptions,
+                internal,
+                attachable,
+                ingress,
+                ipv6,
+                ipamDriver,
+                ipamOptions,
+                ranges,
+                configFrom);
     }
 }

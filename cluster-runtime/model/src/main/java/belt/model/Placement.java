@@ -19,4 +19,20 @@ public record Placement(
         spreadOver = List.copyOf(spreadOver);
         platforms = List.copyOf(platforms);
     }
+
+    public Placement withConstraints(List<String> other) {
+        return new Placement(other, spreadOver, maxReplicas, platforms);
+    }
+
+    public Placement withSpreadOver(List<String> other) {
+        return new Placement(constraints, other, maxReplicas, platforms);
+    }
+
+    public Placement withMaxReplicas(long other) {
+        return new Placement(constraints, spreadOver, other, platforms);
+    }
+
+    public Placement withPlatforms(List<Platform> other) {
+        return new Placement(constraints, spreadOver, maxReplicas, other);
+    }
 }

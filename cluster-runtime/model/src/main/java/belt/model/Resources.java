@@ -15,4 +15,20 @@ public record Resources(long nanoCpus, long memoryBytes, long pids, List<Generic
     public Resources {
         generic = List.copyOf(generic);
     }
+
+    public Resources withNanoCpus(long other) {
+        return new Resources(other, memoryBytes, pids, generic);
+    }
+
+    public Resources withMemoryBytes(long other) {
+        return new Resources(nanoCpus, other, pids, generic);
+    }
+
+    public Resources withPids(long other) {
+        return new Resources(nanoCpus, memoryBytes, other, generic);
+    }
+
+    public Resources withGeneric(List<GenericResource> other) {
+        return new Resources(nanoCpus, memoryBytes, pids, other);
+    }
 }

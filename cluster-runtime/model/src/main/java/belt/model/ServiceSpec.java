@@ -4,9 +4,11 @@ import belt.core.ClaimLabel;
 import belt.core.Secret;
 import belt.model.scale.Autoscale;
 import belt.model.schedule.Schedule;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// What the user wants to run.
@@ -43,6 +45,74 @@ public record ServiceSpec(
             @Nullable UpdateConfig rollback,
             @Nullable EndpointSpec endpoint) {
         this(name, labels, task, mode, update, rollback, endpoint, null);
+    }
+
+    /// One replica of an image, with default settings.
+    public static ServiceSpec ofImage(String name, String image) {
+        return new ServiceSpec(
+                name,
+                Map.of(),
+                TaskSpec.of(ContainerSpec.builder().image(image).build()),
+                new ServiceMode.Replicated(1),
+                null,
+                null,
+                new EndpointSpec(EndpointMode.VIP, List.of()));
+    }
+
+    /// One replica of a plain process, with default settings.
+    public static ServiceSpec ofProcess(String name, List<String> command) {
+        return ofImage(name, "")
+                .changeTask(task -> task.withRuntime(TaskRuntime.EXEC))
+                .withCommand(command);
+    }
+
+    public ContainerSpec container() {
+        return task.container();
+    }
+
+    /// Whether its tasks are plain processes.
+    public boolean exec() {
+        return task.runtime() == TaskRuntime.EXEC;
+    }
+
+    /// Empty for plain processes.
+    public String image() {
+        return container().image();
+    }
+
+    /// The arguments of a container's entry point, or the whole command of a process.
+    public List<String> command() {
+        return exec() ? container().command() : container().args();
+    }
+
+    /// The image, or the command of plain processes.
+    public String program() {
+        return exec() ? String.join(" ", command()) : image();
+    }
+
+    public List<String> env() {
+        return container().env();
+    }
+
+    public List<String> constraints() {
+        return task.placement().constraints();
+    }
+
+    /// Whether it keeps one task running on every node; false for a global job.
+    public boolean global() {
+        return mode instanceof ServiceMode.Global;
+    }
+
+    public boolean job() {
+        return mode.isJob();
+    }
+
+    public List<PortConfig> ports() {
+        return endpoint == null ? List.of() : endpoint.ports();
+    }
+
+    public EndpointMode endpointMode() {
+        return endpoint == null ? EndpointMode.VIP : endpoint.mode();
     }
 
     public ServiceSpec withName(String other) {
@@ -148,5 +218,73 @@ public record ServiceSpec(
     /// The volumes with which the task of a slot stays.
     public List<String> claims(long slot) {
         return hasClaims() ? ClaimLabel.volumes(labels, name, slot) : List.of();
+    }
+
+    public ServiceSpec withEndpoint(@Nullable EndpointSpec other) {
+        return new ServiceSpec(name, labels, task, mode, update, rollback, other, registryAuth);
+    }
+
+    public ServiceSpec withPorts(List<PortConfig> ports) {
+        return withEndpoint(new EndpointSpec(endpointMode(), ports));
+    }
+
+    public ServiceSpec changeTask(UnaryOperator<TaskSpec> change) {
+        return withTask(change.apply(task));
+    }
+
+    public ServiceSpec changeContainer(UnaryOperator<ContainerSpecBuilder> change) {
+        return withTask(task.withContainer(change.apply(container().change()).build()));
+    }
+
+    /// Replaces what {@link #command} returns.
+    public ServiceSpec withCommand(List<String> words) {
+        return changeContainer(
+                container -> exec() ? container.command(words) : container.args(words));
+    }
+
+    public ServiceSpec withReplicas(long count) {
+        return withMode(new ServiceMode.Replicated(count));
+    }
+
+    public ServiceSpec withConstraints(List<String> constraints) {
+        return withTask(task.withPlacement(task.placement().withConstraints(constraints)));
+    }
+
+    public ServiceSpec withLabel(String key, String value) {
+        var changed = new HashMap<>(labels);
+        changed.put(key, value);
+        return withLabels(changed);
+    }
+
+    public ServiceSpec withoutLabel(String key) {
+        var changed = new HashMap<>(labels);
+        changed.remove(key);
+        return withLabels(changed);
+    }
+
+    /// The update that replaces all tasks, or runs a job again.
+    public ServiceSpec forceUpdated() {
+        return withTask(task.withForceUpdate(task.forceUpdate() + 1));
+    }
+
+    /// Refers to networks by name. The cluster stores ids where clients send names.
+    ///
+    /// @param names by id
+    public ServiceSpec withNetworkNames(Map<String, String> names) {
+        return withTask(
+                task.withNetworks(
+                        task.networks().stream()
+                                .map(each ->
+                                        new NetworkAttachmentConfig(
+                                                names.getOrDefault(each.target(), each.target()),
+                                                each.aliases(),
+                                                each.driverOptions()))
+                                .toList()));
+    }
+
+    /// An autoscaled service keeps its current replicas, within its bounds: the number in its spec is only the initial
+    /// one. Zero on either side is never a result of autoscaling.
+    public ServiceSpec keepingScaled(long current) {
+        return withBounded(replicas() == 0 || current == 0 ? replicas() : current);
     }
 }

@@ -28,6 +28,20 @@ public record TaskSpec(
         networks = List.copyOf(networks);
     }
 
+    /// A container task with default settings.
+    public static TaskSpec of(ContainerSpec container) {
+        return new TaskSpec(
+                TaskRuntime.CONTAINER,
+                container,
+                Resources.NONE,
+                Resources.NONE,
+                RestartPolicy.DEFAULT,
+                Placement.NONE,
+                null,
+                List.of(),
+                0);
+    }
+
     public TaskSpec withContainer(ContainerSpec other) {
         return new TaskSpec(
                 runtime,
@@ -104,5 +118,44 @@ public record TaskSpec(
                 logDriver,
                 other,
                 forceUpdate);
+    }
+
+    public TaskSpec withRuntime(TaskRuntime other) {
+        return new TaskSpec(
+                other,
+                container,
+                limits,
+                reservations,
+                restart,
+                placement,
+                logDriver,
+                networks,
+                forceUpdate);
+    }
+
+    public TaskSpec withReservations(Resources other) {
+        return new TaskSpec(
+                runtime,
+                container,
+                limits,
+                other,
+                restart,
+                placement,
+                logDriver,
+                networks,
+                forceUpdate);
+    }
+
+    public TaskSpec withForceUpdate(long other) {
+        return new TaskSpec(
+                runtime,
+                container,
+                limits,
+                reservations,
+                restart,
+                placement,
+                logDriver,
+                networks,
+                other);
     }
 }

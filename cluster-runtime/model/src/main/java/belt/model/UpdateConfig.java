@@ -21,4 +21,12 @@ public record UpdateConfig(
     /// Swarm's own default: one at a time.
     public static final UpdateConfig DEFAULT =
             new UpdateConfig(1, Duration.ZERO, null, null, 0, null);
+
+    public FailureAction failureActionOrDefault() {
+        return failureAction == null ? FailureAction.PAUSE : failureAction;
+    }
+
+    public UpdateOrder orderOrDefault() {
+        return order == null ? UpdateOrder.STOP_FIRST : order;
+    }
 }

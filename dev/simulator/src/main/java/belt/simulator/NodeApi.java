@@ -3,7 +3,7 @@ package belt.simulator;
 import belt.core.BeltException;
 import belt.core.Secret;
 import belt.http.json.Json;
-import belt.http.json.JsonWriter;
+import belt.http.json.JsonBodies;
 import belt.pki.Credentials;
 import belt.pki.Pem;
 import belt.pki.tls.ApiClientCheck;
@@ -11,6 +11,7 @@ import belt.pki.tls.CheckingTrustManager;
 import belt.pki.tls.CurrentIdentity;
 import belt.pki.tls.CurrentKeyManager;
 import belt.pki.tls.TlsContexts;
+import belt.spec.json.JsonWriter;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -121,7 +122,7 @@ final class NodeApi {
 
     private byte[] answer(Request request) throws IOException, InterruptedException {
         if (request.method().equals("GET") && request.target().endsWith("/belt/v1/node")) {
-            return response("200 OK", JsonWriter.bytes(this::describe));
+            return response("200 OK", JsonBodies.bytes(this::describe));
         }
         if (request.target().endsWith("/_ping")) { // belt asks workers if the manager is slow
             return pong();
@@ -134,12 +135,12 @@ final class NodeApi {
                 String message = String.valueOf(e.getMessage());
                 return response(
                         "500 Internal Server Error",
-                        JsonWriter.bytes(out -> out.object(o -> o.text("message", message))));
+                        JsonBodies.bytes(out -> out.object(o -> o.text("message", message))));
             }
         }
         return response(
                 "404 Not Found",
-                JsonWriter.bytes(out -> out.object(o -> o.text("message", "page not found"))));
+                JsonBodies.bytes(out -> out.object(o -> o.text("message", "page not found"))));
     }
 
     private static byte[] response(String status, byte[] body) throws IOException {

@@ -1,7 +1,6 @@
 package belt.daemon.api;
 
 import belt.daemon.config.HostPort;
-import belt.http.json.JsonWriter;
 import belt.http.swarm.node.Diagnosis;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.LocalNode.RemoteManager;
@@ -16,6 +15,7 @@ import belt.overlay.diagnosis.ProbeOrder;
 import belt.overlay.diagnosis.ProbeReport;
 import belt.overlay.diagnosis.WayReport;
 import belt.overlay.kernel.ServiceForwarding;
+import belt.spec.json.JsonWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;

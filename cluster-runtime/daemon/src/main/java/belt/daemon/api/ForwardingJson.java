@@ -1,6 +1,5 @@
 package belt.daemon.api;
 
-import belt.http.json.JsonWriter;
 import belt.overlay.diagnosis.TaskKnock;
 import belt.overlay.kernel.KernelDifference;
 import belt.overlay.kernel.ServiceForwarding;
@@ -8,6 +7,7 @@ import belt.overlay.kernel.ServiceForwarding.Endpoint;
 import belt.overlay.kernel.ServiceForwarding.OnNetwork;
 import belt.overlay.kernel.ServiceForwarding.Port;
 import belt.overlay.kernel.ServiceForwarding.Virtual;
+import belt.spec.json.JsonWriter;
 import java.util.Map;
 import java.util.function.Consumer;
 

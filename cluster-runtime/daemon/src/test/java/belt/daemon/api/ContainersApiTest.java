@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
-import belt.http.dto.Fields;
-import belt.http.dto.NetworkSpecReader;
+import belt.http.json.JsonBodies;
 import belt.http.testkit.RawClient;
 import belt.http.testkit.ScriptedEngine;
 import belt.model.AttachedContainer;
 import belt.model.Network;
+import belt.spec.json.Fields;
+import belt.spec.json.NetworkSpecJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,11 +48,11 @@ class ContainersApiTest {
         shop =
                 cluster.control()
                         .createNetwork(
-                                NetworkSpecReader.read(
+                                NetworkSpecJson.read(
                                         json(
                                                 "{'Name':'shop','Attachable':true,'IPAM':{'Config':"
                                                         + "[{'Subnet':'10.9.0.0/24'}]}}")));
-        cluster.control().createNetwork(NetworkSpecReader.read(json("{'Name':'closed'}")));
+        cluster.control().createNetwork(NetworkSpecJson.read(json("{'Name':'closed'}")));
     }
 
     @AfterEach
@@ -61,7 +62,7 @@ class ContainersApiTest {
     }
 
     private static Fields json(String text) {
-        return Fields.parse(text.replace('\'', '"').getBytes(UTF_8));
+        return JsonBodies.parse(text.replace('\'', '"').getBytes(UTF_8));
     }
 
     private void answer(String head, ScriptedEngine.Connection connection) throws IOException {

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
-import belt.http.dto.Fields;
-import belt.http.dto.NetworkSpecReader;
-import belt.http.dto.ServiceSpecReader;
+import belt.http.json.JsonBodies;
 import belt.http.testkit.RawClient;
 import belt.http.testkit.ScriptedEngine;
 import belt.model.Network;
+import belt.spec.json.Fields;
+import belt.spec.json.NetworkSpecJson;
+import belt.spec.json.ServiceSpecJson;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ class NetworksApiTest {
         node.machine().engineSocket(folder.resolve("engine"));
         node.start();
         node.init();
-        shop = cluster.control().createNetwork(NetworkSpecReader.read(json("{'Name':'shop'}")));
+        shop = cluster.control().createNetwork(NetworkSpecJson.read(json("{'Name':'shop'}")));
     }
 
     @AfterEach
@@ -44,7 +45,7 @@ class NetworksApiTest {
     }
 
     private static Fields json(String text) {
-        return Fields.parse(text.replace('\'', '"').getBytes(UTF_8));
+        return JsonBodies.parse(text.replace('\'', '"').getBytes(UTF_8));
     }
 
     private void answer(String head, ScriptedEngine.Connection connection) throws IOException {
@@ -108,7 +109,7 @@ class NetworksApiTest {
     void verboseTellsWhoIsOnIt() throws Exception {
         cluster.control()
                 .createService(
-                        ServiceSpecReader.read(
+                        ServiceSpecJson.read(
                                 json(
                                         "{'Name':'web','TaskTemplate':{'ContainerSpec':{'Image':'x'},"
                                                 + "'Networks':[{'Target':'shop'}]}}")));

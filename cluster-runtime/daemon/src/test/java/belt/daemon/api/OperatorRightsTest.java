@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
-import belt.http.dto.Fields;
-import belt.http.dto.ServiceSpecReader;
+import belt.http.json.JsonBodies;
 import belt.http.server.ClientRights;
 import belt.http.testkit.TlsCaller;
 import belt.model.OperatorCertificate;
@@ -16,6 +15,7 @@ import belt.pki.OperatorCa;
 import belt.pki.OperatorRole;
 import belt.pki.Pem;
 import belt.pki.tls.TlsContexts;
+import belt.spec.json.ServiceSpecJson;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.time.Duration;
@@ -61,7 +61,8 @@ class OperatorRightsTest {
     void readersSeeTheClusterAndAdministratorsItsTokens() throws Exception {
         cluster.control()
                 .createService(
-                        ServiceSpecReader.read(Fields.parse(WEB.getBytes(StandardCharsets.UTF_8))));
+                        ServiceSpecJson.read(
+                                JsonBodies.parse(WEB.getBytes(StandardCharsets.UTF_8))));
         try (TlsCaller reader = connect(operator(OperatorRole.READ));
                 TlsCaller admin = connect(operator(OperatorRole.ADMIN));
                 TlsCaller manager = connect(manager())) {

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
-import belt.http.dto.Fields;
-import belt.http.dto.NetworkSpecReader;
+import belt.http.json.JsonBodies;
 import belt.http.testkit.RawClient;
 import belt.http.testkit.ScriptedEngine;
 import belt.model.AttachedContainer;
 import belt.model.Network;
+import belt.spec.json.NetworkSpecJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,8 +35,8 @@ class WorkerNetworksTest {
         shop =
                 cluster.control()
                         .createNetwork(
-                                NetworkSpecReader.read(
-                                        Fields.parse(
+                                NetworkSpecJson.read(
+                                        JsonBodies.parse(
                                                 "{\"Name\":\"shop\",\"Attachable\":true}"
                                                         .getBytes(UTF_8))));
         engine = ScriptedEngine.start(folder.resolve("engine"), this::answer);

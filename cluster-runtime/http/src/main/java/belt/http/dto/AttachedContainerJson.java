@@ -1,9 +1,10 @@
 package belt.http.dto;
 
-import belt.http.json.JsonWriter;
 import belt.model.AttachedContainer;
 import belt.model.NetworkAttachment;
 import belt.model.NodeId;
+import belt.spec.json.Fields;
+import belt.spec.json.JsonWriter;
 
 /// Reads and writes a container without a service, as sent between managers.
 public final class AttachedContainerJson {
@@ -20,7 +21,7 @@ public final class AttachedContainerJson {
         });
     }
 
-    /// @throws belt.http.server.ApiError 400 for malformed input
+    /// @throws belt.spec.ApiError 400 for malformed input
     public static AttachedContainer read(Fields body) {
         return new AttachedContainer(
                 body.text("ID"),

@@ -1,7 +1,7 @@
 package belt.http.dto;
 
-import belt.http.json.JsonWriter;
 import belt.model.Meta;
+import belt.spec.json.JsonWriter;
 
 /// Writes the members common to all objects.
 final class MetaJson {

@@ -1,9 +1,9 @@
 package belt.http.dto;
 
-import belt.http.json.JsonWriter;
 import belt.model.Network;
 import belt.model.NetworkSpec;
 import belt.model.PortConfig;
+import belt.spec.json.JsonWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,36 +56,6 @@ public final class NetworkJson {
             optional(o, "Labels", spec.labels());
             users(o, users);
         });
-    }
-
-    /// Writes the members of the request that creates a network.
-    public static void request(JsonWriter o, NetworkSpec spec) {
-        o.text("Name", spec.name());
-        o.text("Driver", spec.driver());
-        o.text("Scope", "swarm");
-        o.textsIfAny("Options", spec.driverOptions());
-        o.textsIfAny("Labels", spec.labels());
-        o.flagIfTrue("Internal", spec.internal());
-        o.flagIfTrue("Attachable", spec.attachable());
-        o.flagIfTrue("EnableIPv6", spec.ipv6());
-        o.object(
-                "IPAM",
-                i -> {
-                    i.text("Driver", spec.ipamDriver());
-                    i.textsIfAny("Options", spec.ipamOptions());
-                    i.arrayIfAny(
-                            "Config", spec.ranges(), (w, each) -> w.object(r -> range(r, each)));
-                });
-        if (!spec.configFrom().isEmpty()) {
-            o.object("ConfigFrom", c -> c.text("Network", spec.configFrom()));
-        }
-    }
-
-    private static void range(JsonWriter o, NetworkSpec.Range range) {
-        o.textIfAny("Subnet", range.subnet());
-        o.textIfAny("IPRange", range.addresses());
-        o.textIfAny("Gateway", range.gateway());
-        o.textsIfAny("AuxiliaryAddresses", range.reserved());
     }
 
     private static void optional(JsonWriter o, String name, Map<String, String> texts) {

@@ -1,16 +1,16 @@
 package belt.http.dto;
 
-import belt.http.json.JsonWriter;
-import belt.model.Availability;
 import belt.model.EngineDescription;
 import belt.model.ManagerPeer;
 import belt.model.Membership;
 import belt.model.Node;
 import belt.model.NodeDescription;
-import belt.model.NodeSpec;
 import belt.model.NodeState;
 import belt.model.NodeStatus;
-import belt.model.Role;
+import belt.spec.json.JsonWriter;
+import belt.spec.json.NodeSpecJson;
+import belt.spec.json.TaskSpecJson;
+import belt.spec.json.Words;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -45,15 +45,6 @@ public final class NodeJson {
 
     private NodeJson() {}
 
-    /// Reads a node's spec. Role and availability are mandatory, as in Docker.
-    ///
-    /// @throws belt.http.server.ApiError 400 if one of them is missing or unknown
-    public static NodeSpec readSpec(Fields spec) {
-        Availability availability = Words.availability(spec.text("Availability"));
-        Role role = Words.role(spec.text("Role"));
-        return new NodeSpec(spec.text("Name"), spec.textMap("Labels"), role, availability);
-    }
-
     /// Writes a node as a JSON value.
     public static void write(JsonWriter out, Node node, Standing standing) {
         write(out, node, standing, _ -> false);
@@ -65,7 +56,7 @@ public final class NodeJson {
         out.object(o -> {
             MetaJson.members(o, node.id().value(), node.meta());
             if (!omitted.test(Part.SPEC)) {
-                o.object("Spec", s -> spec(s, node.spec()));
+                o.object("Spec", s -> NodeSpecJson.members(s, node.spec()));
             }
             o.object(
                     "Description",
@@ -97,14 +88,6 @@ public final class NodeJson {
         return status.state() == NodeState.READY && !problem.isEmpty()
                 ? new NodeStatus(NodeState.DOWN, problem, status.address())
                 : status;
-    }
-
-    /// Writes the members of a spec.
-    public static void spec(JsonWriter o, NodeSpec spec) {
-        o.textIfAny("Name", spec.name());
-        o.texts("Labels", spec.labels());
-        o.text("Role", Words.of(spec.role()));
-        o.text("Availability", Words.of(spec.availability()));
     }
 
     private static void description(

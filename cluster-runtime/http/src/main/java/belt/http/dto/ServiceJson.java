@@ -1,16 +1,12 @@
 package belt.http.dto;
 
-import belt.http.json.JsonWriter;
-import belt.model.EndpointSpec;
-import belt.model.FailureAction;
 import belt.model.NetworkAttachment;
-import belt.model.PortConfig;
 import belt.model.Service;
-import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
-import belt.model.UpdateConfig;
-import belt.model.UpdateOrder;
 import belt.model.UpdateStatus;
+import belt.spec.json.JsonWriter;
+import belt.spec.json.ServiceSpecJson;
+import belt.spec.json.Words;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,16 +27,18 @@ public final class ServiceJson {
     public static void write(JsonWriter out, Service service, @Nullable Counts counts) {
         out.object(o -> {
             MetaJson.members(o, service.id().value(), service.meta());
-            o.object("Spec", s -> spec(s, service.spec()));
+            o.object("Spec", s -> ServiceSpecJson.members(s, service.spec()));
             ServiceSpec previous = service.previousSpec();
             if (previous != null) {
-                o.object("PreviousSpec", s -> spec(s, previous));
+                o.object("PreviousSpec", s -> ServiceSpecJson.members(s, previous));
             }
             o.object(
                     "Endpoint",
                     e -> {
-                        e.object("Spec", s -> endpointMembers(s, service.spec().endpoint()));
-                        ports(e, service.ports());
+                        e.object(
+                                "Spec",
+                                s -> ServiceSpecJson.endpointMembers(s, service.spec().endpoint()));
+                        ServiceSpecJson.ports(e, service.ports());
                         virtualAddresses(e, service.virtualAddresses());
                     });
             updateStatus(o, service.updateStatus());
@@ -74,74 +72,6 @@ public final class ServiceJson {
                         w.object(v -> {
                             v.text("NetworkID", each.network());
                             v.text("Addr", each.addresses().getFirst());
-                        }));
-    }
-
-    /// Writes the members of a stored spec, without defaults.
-    public static void spec(JsonWriter o, ServiceSpec spec) {
-        o.text("Name", spec.name());
-        o.texts("Labels", spec.labels());
-        o.object("TaskTemplate", t -> TaskSpecJson.members(t, spec.task(), true));
-        o.object("Mode", m -> mode(m, spec.mode()));
-        update(o, "UpdateConfig", spec.update());
-        update(o, "RollbackConfig", spec.rollback());
-        if (spec.endpoint() != null) {
-            o.object("EndpointSpec", e -> endpointMembers(e, spec.endpoint()));
-        }
-    }
-
-    private static void mode(JsonWriter o, ServiceMode mode) {
-        switch (mode) {
-            case ServiceMode.Replicated(long replicas) ->
-                    o.object("Replicated", m -> m.number("Replicas", replicas));
-            case ServiceMode.Global() -> o.object("Global", _ -> {});
-            case ServiceMode.ReplicatedJob(long concurrent, long total) ->
-                    o.object(
-                            "ReplicatedJob",
-                            m -> {
-                                m.number("MaxConcurrent", concurrent);
-                                m.number("TotalCompletions", total);
-                            });
-            case ServiceMode.GlobalJob() -> o.object("GlobalJob", _ -> {});
-        }
-    }
-
-    private static void update(JsonWriter o, String name, @Nullable UpdateConfig config) {
-        if (config == null) {
-            return;
-        }
-        FailureAction action = config.failureAction();
-        UpdateOrder order = config.order();
-        o.object(
-                name,
-                u -> {
-                    u.number("Parallelism", config.parallelism());
-                    u.numberIfAny("Delay", config.delay().toNanos());
-                    u.text("FailureAction", action == null ? "pause" : Words.of(action));
-                    u.durationIfAny("Monitor", config.monitor());
-                    u.fraction("MaxFailureRatio", config.maxFailureRatio());
-                    u.text("Order", order == null ? "stop-first" : Words.dashed(order));
-                });
-    }
-
-    private static void endpointMembers(JsonWriter o, @Nullable EndpointSpec endpoint) {
-        if (endpoint != null) {
-            o.text("Mode", Words.of(endpoint.mode()));
-            ports(o, endpoint.ports());
-        }
-    }
-
-    static void ports(JsonWriter o, List<PortConfig> ports) {
-        o.arrayIfAny(
-                "Ports",
-                ports,
-                (w, port) ->
-                        w.object(p -> {
-                            p.textIfAny("Name", port.name());
-                            p.text("Protocol", Words.of(port.protocol()));
-                            p.numberIfAny("TargetPort", port.target());
-                            p.numberIfAny("PublishedPort", port.published());
-                            p.text("PublishMode", Words.of(port.mode()));
                         }));
     }
 

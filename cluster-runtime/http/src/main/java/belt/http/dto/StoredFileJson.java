@@ -1,9 +1,10 @@
 package belt.http.dto;
 
 import belt.core.Bytes;
-import belt.http.json.JsonWriter;
+import belt.model.FileSpec;
 import belt.model.StoredFile;
-import java.util.Base64;
+import belt.spec.json.FileSpecJson;
+import belt.spec.json.JsonWriter;
 import org.jspecify.annotations.Nullable;
 
 /// Writes secrets and configs.
@@ -16,16 +17,15 @@ public final class StoredFileJson {
             MetaJson.members(o, file.id(), file.meta());
             o.object(
                     "Spec",
-                    s -> {
-                        s.text("Name", file.name());
-                        s.texts("Labels", file.labels());
-                        if (content != null) {
-                            s.text("Data", Base64.getEncoder().encodeToString(content.toArray()));
-                        }
-                        if (!file.template().isEmpty()) {
-                            s.object("Templating", t -> t.text("Name", file.template()));
-                        }
-                    });
+                    s ->
+                            FileSpecJson.members(
+                                    s,
+                                    new FileSpec(
+                                            file.kind(),
+                                            file.name(),
+                                            file.labels(),
+                                            file.template(),
+                                            content == null ? Bytes.empty() : content)));
         });
     }
 }

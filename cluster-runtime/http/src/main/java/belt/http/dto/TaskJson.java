@@ -1,6 +1,5 @@
 package belt.http.dto;
 
-import belt.http.json.JsonWriter;
 import belt.model.ContainerStatus;
 import belt.model.Network;
 import belt.model.NetworkAttachment;
@@ -10,6 +9,10 @@ import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.TaskStatus;
+import belt.spec.json.JsonWriter;
+import belt.spec.json.ServiceSpecJson;
+import belt.spec.json.TaskSpecJson;
+import belt.spec.json.Words;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +98,7 @@ public final class TaskJson {
         o.object(
                 "PortStatus",
                 p ->
-                        ServiceJson.ports(
+                        ServiceSpecJson.ports(
                                 p,
                                 status.ports().stream()
                                         .filter(port -> port.mode() == PublishMode.HOST)

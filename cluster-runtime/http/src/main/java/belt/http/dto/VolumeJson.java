@@ -1,10 +1,11 @@
 package belt.http.dto;
 
-import belt.http.json.JsonWriter;
-import belt.http.server.ApiError;
 import belt.model.NodeVolumes;
 import belt.model.VolumeClaim;
 import belt.model.VolumeIdentity;
+import belt.spec.ApiError;
+import belt.spec.json.Fields;
+import belt.spec.json.JsonWriter;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package belt.http.json;
 
+import belt.spec.json.JsonWriter;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -104,6 +105,6 @@ public sealed interface Json {
 
     /// The document's bytes, with a trailing line feed.
     default byte[] bytes() {
-        return JsonWriter.bytes(this::write);
+        return JsonBodies.bytes(this::write);
     }
 }

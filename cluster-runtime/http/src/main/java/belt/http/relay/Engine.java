@@ -1,8 +1,8 @@
 package belt.http.relay;
 
 import belt.http.json.Json;
-import belt.http.server.ApiError;
 import belt.http.server.ApiVersion;
+import belt.spec.ApiError;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

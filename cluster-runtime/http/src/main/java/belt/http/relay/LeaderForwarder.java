@@ -1,9 +1,9 @@
 package belt.http.relay;
 
-import belt.http.dto.Rpc;
-import belt.http.server.ApiError;
 import belt.http.server.ClientRights;
 import belt.http.server.Exchange;
+import belt.spec.ApiError;
+import belt.spec.Rpc;
 import belt.store.ChangeAuthor;
 import java.io.IOException;
 import java.net.InetSocketAddress;

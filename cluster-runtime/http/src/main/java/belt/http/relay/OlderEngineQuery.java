@@ -1,9 +1,9 @@
 package belt.http.relay;
 
 import belt.http.json.Json;
-import belt.http.server.ApiError;
 import belt.http.server.ApiVersion;
 import belt.http.server.Exchange;
+import belt.spec.ApiError;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

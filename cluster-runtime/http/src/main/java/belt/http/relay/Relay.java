@@ -1,7 +1,7 @@
 package belt.http.relay;
 
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
+import belt.spec.ApiError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Set;

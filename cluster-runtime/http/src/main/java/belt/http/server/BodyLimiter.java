@@ -1,5 +1,6 @@
 package belt.http.server;
 
+import belt.spec.ApiError;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 

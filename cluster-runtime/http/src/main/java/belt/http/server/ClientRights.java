@@ -1,5 +1,6 @@
 package belt.http.server;
 
+import belt.spec.ApiError;
 import java.time.InstantSource;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

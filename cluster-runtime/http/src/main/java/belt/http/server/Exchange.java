@@ -1,7 +1,9 @@
 package belt.http.server;
 
 import belt.core.Deadline;
-import belt.http.json.JsonWriter;
+import belt.http.json.JsonBodies;
+import belt.spec.ApiError;
+import belt.spec.json.JsonWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -216,14 +218,14 @@ public final class Exchange {
 
     /// Sends a JSON response, with Go's trailing line feed.
     public void json(int status, Consumer<JsonWriter> body) {
-        send(status, "application/json", JsonWriter.bytes(body));
+        send(status, "application/json", JsonBodies.bytes(body));
     }
 
     /// Sends a JSON response that may be long: up to a few pages are sent as a whole, longer ones are streamed.
     public void longJson(int status, Consumer<JsonWriter> body) throws IOException {
         PagedOutput paged = new PagedOutput(() -> stream(status, "application/json"));
         try {
-            JsonWriter.write(paged, body);
+            JsonBodies.write(paged, body);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

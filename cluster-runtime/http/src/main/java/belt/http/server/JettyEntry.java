@@ -1,6 +1,7 @@
 package belt.http.server;
 
 import belt.core.BeltException;
+import belt.spec.ApiError;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,5 +1,6 @@
 package belt.http.server;
 
+import belt.spec.ApiError;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

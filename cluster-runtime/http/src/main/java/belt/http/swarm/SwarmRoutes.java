@@ -1,6 +1,5 @@
 package belt.http.swarm;
 
-import belt.http.dto.Words;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
 import belt.http.server.ApiHandler;
@@ -43,6 +42,7 @@ import belt.http.swarm.service.TasksApi;
 import belt.http.swarm.service.UsageApi;
 import belt.http.swarm.service.VolumeBackupsApi;
 import belt.model.FileKind;
+import belt.spec.json.Words;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;

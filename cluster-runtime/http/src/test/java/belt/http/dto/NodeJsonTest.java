@@ -2,7 +2,7 @@ package belt.http.dto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.http.json.JsonWriter;
+import belt.http.json.JsonBodies;
 import belt.model.Availability;
 import belt.model.EngineDescription;
 import belt.model.Membership;
@@ -44,7 +44,7 @@ class NodeJsonTest {
                         new NodeStatus(state, message, "10.0.0.1"),
                         null);
         byte[] bytes =
-                JsonWriter.bytes(
+                JsonBodies.bytes(
                         out -> NodeJson.write(out, node, new NodeJson.Standing(false, false)));
         return new String(bytes, StandardCharsets.UTF_8);
     }

@@ -1,8 +1,10 @@
 package belt.http.dto;
 
 import belt.core.testkit.Fuzz;
-import belt.http.check.ServiceCheck;
-import belt.http.server.ApiError;
+import belt.http.json.JsonBodies;
+import belt.spec.ApiError;
+import belt.spec.check.ServiceCheck;
+import belt.spec.json.ServiceSpecJson;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +27,6 @@ class RequestFuzzTest {
                         List.of(SERVICE),
                         List.of("null", "{}", "[]", "-1", "9223372036854775807", "\"\"", "1e400"),
                         ApiError.class)
-                .decode(body -> ServiceCheck.check(ServiceSpecReader.read(Fields.parse(body))));
+                .decode(body -> ServiceCheck.check(ServiceSpecJson.read(JsonBodies.parse(body))));
     }
 }

@@ -3,12 +3,14 @@ package belt.http.dto;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.http.json.JsonWriter;
-import belt.http.server.ApiError;
+import belt.http.json.JsonBodies;
 import belt.http.server.ApiVersion;
 import belt.model.PublishMode;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
+import belt.spec.ApiError;
+import belt.spec.ServiceDefaults;
+import belt.spec.json.ServiceSpecJson;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -33,12 +35,13 @@ class ServiceJsonTest {
             """;
 
     private static ServiceSpec read(String body) {
-        return ServiceSpecReader.read(Fields.parse(body.getBytes(StandardCharsets.UTF_8)));
+        return ServiceSpecJson.read(JsonBodies.parse(body.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static String write(ServiceSpec spec) {
         return new String(
-                        JsonWriter.bytes(json -> json.object(o -> ServiceJson.spec(o, spec))),
+                        JsonBodies.bytes(
+                                json -> json.object(o -> ServiceSpecJson.members(o, spec))),
                         StandardCharsets.UTF_8)
                 .strip();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.core.Secret;
 import belt.core.codec.RecordCodec;
-import belt.http.json.JsonWriter;
+import belt.http.json.JsonBodies;
 import belt.model.Cluster;
 import belt.model.ClusterSpec;
 import belt.model.NodeDescription.TlsInfo;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class SwarmJsonTest {
     private static String json(Cluster cluster) {
         byte[] bytes =
-                JsonWriter.bytes(json -> json.object(o -> SwarmJson.members(o, cluster, false)));
+                JsonBodies.bytes(json -> json.object(o -> SwarmJson.members(o, cluster, false)));
         return new String(bytes, StandardCharsets.UTF_8);
     }
 

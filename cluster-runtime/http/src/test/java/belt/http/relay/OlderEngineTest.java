@@ -3,8 +3,8 @@ package belt.http.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.http.server.ApiError;
 import belt.http.server.ApiVersion;
+import belt.spec.ApiError;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.http.testkit.RawClient;
+import belt.spec.ApiError;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,9 +4,8 @@ import belt.control.ops.ServiceOps;
 import belt.control.slot.DirtyCheck;
 import belt.core.RandomId;
 import belt.core.Secret;
-import belt.http.dto.Fields;
-import belt.http.dto.ServiceSpecReader;
 import belt.http.json.Json;
+import belt.http.json.JsonBodies;
 import belt.http.swarm.node.ClusterControl;
 import belt.http.swarm.node.LocalNode;
 import belt.model.Availability;
@@ -32,6 +31,7 @@ import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskState;
+import belt.spec.json.ServiceSpecJson;
 import belt.store.Action;
 import belt.store.Entry;
 import belt.store.Proposer;
@@ -121,7 +121,7 @@ public final class StoredCluster implements LocalNode {
     /// @param tasks the state of each
     public ServiceId addService(String json, TaskState... tasks) {
         ServiceSpec spec =
-                ServiceSpecReader.read(Fields.parse(json.getBytes(StandardCharsets.UTF_8)));
+                ServiceSpecJson.read(JsonBodies.parse(json.getBytes(StandardCharsets.UTF_8)));
         Proposer atOnce =
                 actions -> CompletableFuture.completedFuture(apply(actions.toArray(Action[]::new)));
         ServiceId id =

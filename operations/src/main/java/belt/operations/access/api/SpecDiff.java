@@ -4,11 +4,15 @@ import belt.client.JsonObject;
 import belt.client.ServiceField;
 import belt.core.ShellWords;
 import belt.core.json.Json;
+import belt.model.NodeSpec;
+import belt.model.ServiceSpec;
 import belt.operations.workspace.state.SecretWords;
+import belt.spec.SpecChanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What an update would change in the spec of a service or a node, in the API's names: `- Availability: active`,
@@ -84,5 +88,29 @@ public final class SpecDiff {
     private static String shown(String line) {
         int value = line.indexOf(": ") + 2;
         return line.substring(0, value) + SecretWords.redacted(line.substring(value));
+    }
+
+    public static List<String> lines(ServiceSpec before, ServiceSpec after) {
+        return lines(SpecChanges.between(before, after));
+    }
+
+    public static List<String> lines(NodeSpec before, NodeSpec after) {
+        return lines(SpecChanges.between(before, after));
+    }
+
+    /// The removed and the added lines; empty if nothing changes.
+    public static List<String> lines(SpecChanges changes) {
+        return Stream.concat(
+                        changes.removed().stream().map(each -> "  - " + text(each)),
+                        changes.added().stream().map(each -> "  + " + text(each)))
+                .toList();
+    }
+
+    /// Secrets are hidden only after the comparison, because a changed password is a difference.
+    private static String text(SpecChanges.Setting setting) {
+        List<String> words = SecretWords.redacted(setting.words());
+        return setting.label()
+                + ": "
+                + (words.size() == 1 ? words.getFirst() : ShellWords.join(words));
     }
 }

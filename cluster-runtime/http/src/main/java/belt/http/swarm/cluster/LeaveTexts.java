@@ -1,7 +1,7 @@
 package belt.http.swarm.cluster;
 
-import belt.http.server.ApiError;
 import belt.model.NodeId;
+import belt.spec.ApiError;
 import belt.store.Store;
 import java.util.Map;
 

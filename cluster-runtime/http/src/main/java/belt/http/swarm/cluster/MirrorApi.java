@@ -1,8 +1,6 @@
 package belt.http.swarm.cluster;
 
 import belt.core.Bytes;
-import belt.http.dto.Fields;
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -11,6 +9,8 @@ import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Requests;
 import belt.model.MirrorLease;
 import belt.model.StoredFile;
+import belt.spec.ApiError;
+import belt.spec.json.Fields;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;

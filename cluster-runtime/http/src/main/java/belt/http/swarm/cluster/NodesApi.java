@@ -1,7 +1,6 @@
 package belt.http.swarm.cluster;
 
 import belt.http.dto.NodeJson;
-import belt.http.dto.Words;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Query;
@@ -15,6 +14,8 @@ import belt.http.swarm.node.Requests;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.NodeSpec;
+import belt.spec.json.NodeSpecJson;
+import belt.spec.json.Words;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
@@ -115,7 +116,7 @@ public final class NodesApi {
     private void update(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
             throws IOException, InterruptedException {
         long version = Requests.version(exchange, "node");
-        NodeSpec spec = NodeJson.readSpec(Requests.body(exchange));
+        NodeSpec spec = NodeSpecJson.read(Requests.body(exchange));
         Node node = cluster.store().read(view -> Lookup.node(view, parts.getFirst()));
         cluster.control()
                 .updateNode(

@@ -1,7 +1,5 @@
 package belt.http.swarm.cluster;
 
-import belt.http.dto.Fields;
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -10,6 +8,8 @@ import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Requests;
 import belt.model.Cluster;
 import belt.model.OperatorCertificate;
+import belt.spec.ApiError;
+import belt.spec.json.Fields;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;

@@ -1,10 +1,7 @@
 package belt.http.swarm.cluster;
 
 import belt.core.Secret;
-import belt.http.check.SwarmCheck;
-import belt.http.dto.Fields;
 import belt.http.dto.SwarmJson;
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Router;
 import belt.http.swarm.node.BeltLabels;
@@ -17,6 +14,10 @@ import belt.model.Cluster;
 import belt.model.ClusterSpec;
 import belt.model.ManagerLock;
 import belt.model.NodeId;
+import belt.spec.ApiError;
+import belt.spec.check.SwarmCheck;
+import belt.spec.json.ClusterSpecJson;
+import belt.spec.json.Fields;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -63,10 +64,10 @@ public final class SwarmApi {
                         exchange.query().strictFlag("rotateWorkerToken"),
                         exchange.query().strictFlag("rotateManagerToken"),
                         exchange.query().strictFlag("rotateManagerUnlockKey"),
-                        SwarmJson.readSigningCa(body));
+                        ClusterSpecJson.readSigningCa(body));
         ClusterSpec now = cluster(leading).spec();
 
-        ClusterSpec sent = SwarmJson.readSpec(body, now);
+        ClusterSpec sent = ClusterSpecJson.read(body, now);
         ClusterSpec wanted =
                 sent.withLabels(BeltLabels.afterUpdate(exchange, now.labels(), sent.labels()));
         SwarmCheck.check(wanted);
@@ -103,7 +104,7 @@ public final class SwarmApi {
         SwarmCheck.checkDataPathPort(body.number("DataPathPort"));
         SwarmCheck.checkAddressPools(body.texts("DefaultAddrPool"), body.number("SubnetSize"));
         SwarmCheck.checkInitialCa(body.object("Spec").object("CAConfig"));
-        ClusterSpec spec = SwarmJson.readSpec(body.objectIfAny("Spec"), ClusterSpec.DEFAULT);
+        ClusterSpec spec = ClusterSpecJson.read(body.objectIfAny("Spec"), ClusterSpec.DEFAULT);
         SwarmCheck.check(spec);
         exchange.mayBeSilent();
         NodeId id =

@@ -1,8 +1,5 @@
 package belt.http.swarm.cluster;
 
-import belt.http.dto.Fields;
-import belt.http.dto.Words;
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -15,6 +12,9 @@ import belt.model.Membership;
 import belt.model.Node;
 import belt.model.NodeId;
 import belt.model.Role;
+import belt.spec.ApiError;
+import belt.spec.json.Fields;
+import belt.spec.json.Words;
 import belt.store.View;
 import java.io.IOException;
 import java.time.Duration;

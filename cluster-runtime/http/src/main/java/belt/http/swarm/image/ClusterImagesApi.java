@@ -1,9 +1,6 @@
 package belt.http.swarm.image;
 
 import belt.core.Secret;
-import belt.http.check.ImageName;
-import belt.http.json.JsonWriter;
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -12,6 +9,9 @@ import belt.http.swarm.node.LocalNode;
 import belt.model.ImageStatus;
 import belt.model.ImageSummary;
 import belt.model.image.ClusterImage;
+import belt.spec.ApiError;
+import belt.spec.check.ImageName;
+import belt.spec.json.JsonWriter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,9 @@
 package belt.http.swarm.image;
 
 import belt.core.BeltException;
-import belt.http.json.JsonWriter;
+import belt.http.json.JsonBodies;
 import belt.http.server.Exchange;
+import belt.spec.json.JsonWriter;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -85,6 +86,6 @@ final class ProgressReply {
     }
 
     private synchronized void line(Consumer<JsonWriter> members) throws IOException {
-        out.write(JsonWriter.bytes(json -> json.object(members)));
+        out.write(JsonBodies.bytes(json -> json.object(members)));
     }
 }

@@ -1,14 +1,14 @@
 package belt.http.swarm.log;
 
-import belt.http.dto.Words;
-import belt.http.json.JsonWriter;
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Requests;
 import belt.model.NodeId;
+import belt.spec.ApiError;
+import belt.spec.json.JsonWriter;
+import belt.spec.json.Words;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

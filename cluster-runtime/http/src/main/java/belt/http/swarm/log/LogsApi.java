@@ -1,6 +1,5 @@
 package belt.http.swarm.log;
 
-import belt.http.server.ApiError;
 import belt.http.server.ApiVersion;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
@@ -17,6 +16,7 @@ import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskId;
 import belt.model.TaskState;
+import belt.spec.ApiError;
 import belt.store.Store;
 import belt.store.View;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 package belt.http.swarm.monitor;
 
 import belt.http.dto.NodeJson;
-import belt.http.dto.Words;
 import belt.model.Cluster;
 import belt.model.Network;
 import belt.model.Node;
@@ -16,6 +15,7 @@ import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.UpdateStatus;
 import belt.model.group.GroupLabels;
+import belt.spec.json.Words;
 import belt.store.Change;
 import belt.store.View;
 import java.util.Arrays;

@@ -1,11 +1,11 @@
 package belt.http.swarm.monitor;
 
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Query;
 import belt.http.server.Router;
 import belt.http.swarm.node.Diagnosis;
 import belt.net.Cidr;
+import belt.spec.ApiError;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

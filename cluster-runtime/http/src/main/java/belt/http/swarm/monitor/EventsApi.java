@@ -1,9 +1,8 @@
 package belt.http.swarm.monitor;
 
-import belt.http.json.JsonWriter;
+import belt.http.json.JsonBodies;
 import belt.http.relay.Engine;
 import belt.http.relay.EngineForClient;
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -11,6 +10,7 @@ import belt.http.swarm.network.NetworkEvents;
 import belt.http.swarm.node.InfoApi;
 import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.LogTime;
+import belt.spec.ApiError;
 import belt.store.Change;
 import belt.store.Store;
 import belt.store.View;
@@ -166,7 +166,7 @@ public final class EventsApi {
     }
 
     private static byte[] line(ClusterEvent event, Instant now) {
-        return JsonWriter.bytes(json ->
+        return JsonBodies.bytes(json ->
                 json.object(o -> {
                     o.text("Type", event.type());
                     o.text("Action", event.action());

@@ -1,10 +1,5 @@
 package belt.http.swarm.monitor;
 
-import belt.http.dto.NetworkJson;
-import belt.http.dto.NodeJson;
-import belt.http.dto.ServiceJson;
-import belt.http.dto.SwarmJson;
-import belt.http.json.JsonWriter;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -12,6 +7,11 @@ import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
 import belt.model.Edit;
 import belt.model.PastChange;
+import belt.spec.json.ClusterSpecJson;
+import belt.spec.json.JsonWriter;
+import belt.spec.json.NetworkSpecJson;
+import belt.spec.json.NodeSpecJson;
+import belt.spec.json.ServiceSpecJson;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -50,19 +50,19 @@ public final class HistoryApi {
             case Edit.OfService(var id, var before, var after) -> {
                 String name = after != null ? after.name() : before == null ? "" : before.name();
                 object(o, "service", id.value(), name);
-                spec(o, "Before", before, ServiceJson::spec);
-                spec(o, "After", after, ServiceJson::spec);
+                spec(o, "Before", before, ServiceSpecJson::members);
+                spec(o, "After", after, ServiceSpecJson::members);
             }
             case Edit.OfNode(var id, var hostname, var before, var after) -> {
                 object(o, "node", id.value(), hostname);
-                spec(o, "Before", before, NodeJson::spec);
-                spec(o, "After", after, NodeJson::spec);
+                spec(o, "Before", before, NodeSpecJson::members);
+                spec(o, "After", after, NodeSpecJson::members);
             }
             case Edit.OfNetwork(var id, var before, var after) -> {
                 String name = after != null ? after.name() : before == null ? "" : before.name();
                 object(o, "network", id, name);
-                spec(o, "Before", before, NetworkJson::request);
-                spec(o, "After", after, NetworkJson::request);
+                spec(o, "Before", before, NetworkSpecJson::members);
+                spec(o, "After", after, NetworkSpecJson::members);
             }
             case Edit.OfFile(var kind, var id, var name, var before, var after) -> {
                 object(o, kind.toString(), id, name);
@@ -71,8 +71,8 @@ public final class HistoryApi {
             }
             case Edit.OfCluster(var before, var after) -> {
                 object(o, "cluster", "", after.name());
-                spec(o, "Before", before, SwarmJson::spec);
-                spec(o, "After", after, SwarmJson::spec);
+                spec(o, "Before", before, ClusterSpecJson::members);
+                spec(o, "After", after, ClusterSpecJson::members);
             }
             case Edit.OfLarge(var kind, var name) -> object(o, kind, "", name);
         }

@@ -2,8 +2,6 @@ package belt.http.swarm.monitor;
 
 import belt.http.dto.NodeJson;
 import belt.http.dto.ServiceJson;
-import belt.http.dto.Words;
-import belt.http.json.JsonWriter;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -18,6 +16,8 @@ import belt.model.Service;
 import belt.model.Task;
 import belt.model.TaskState;
 import belt.model.UpdateStatus;
+import belt.spec.json.JsonWriter;
+import belt.spec.json.Words;
 import belt.store.View;
 import java.io.IOException;
 import java.util.ArrayList;

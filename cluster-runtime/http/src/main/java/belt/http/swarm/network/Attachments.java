@@ -3,11 +3,9 @@ package belt.http.swarm.network;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.http.dto.AttachedContainerJson;
-import belt.http.dto.Fields;
 import belt.http.json.Json;
-import belt.http.json.JsonWriter;
+import belt.http.json.JsonBodies;
 import belt.http.relay.Engine;
-import belt.http.server.ApiError;
 import belt.http.swarm.node.InfoApi;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
@@ -15,6 +13,8 @@ import belt.model.AttachedContainer;
 import belt.model.Network;
 import belt.model.NetworkAttachment;
 import belt.model.NodeId;
+import belt.spec.ApiError;
+import belt.spec.json.JsonWriter;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URLEncoder;
@@ -106,7 +106,7 @@ public final class Attachments implements Runnable {
         if (worker.isPresent()) {
             return worker.get().attach(wanted);
         }
-        byte[] body = JsonWriter.bytes(json -> AttachedContainerJson.write(json, wanted));
+        byte[] body = JsonBodies.bytes(json -> AttachedContainerJson.write(json, wanted));
         Json given =
                 gate.ask(
                                 "POST",
@@ -114,7 +114,7 @@ public final class Attachments implements Runnable {
                                 body,
                                 leading -> ClusterNetworksApi.attach(leading, body))
                         .orElseThrow(LeaderGate::leaderless);
-        return AttachedContainerJson.read(Fields.parse(given.bytes()));
+        return AttachedContainerJson.read(JsonBodies.parse(given.bytes()));
     }
 
     /// Whether this node knows an attachment.
@@ -147,7 +147,7 @@ public final class Attachments implements Runnable {
             return;
         }
         byte[] body =
-                JsonWriter.bytes(json -> json.object(o -> o.array("IDs", ids, JsonWriter::value)));
+                JsonBodies.bytes(json -> json.object(o -> o.array("IDs", ids, JsonWriter::value)));
         gate.ask(
                 "POST",
                 ClusterNetworksApi.DETACH,

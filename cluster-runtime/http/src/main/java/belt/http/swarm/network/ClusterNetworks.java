@@ -1,7 +1,7 @@
 package belt.http.swarm.network;
 
-import belt.http.server.ApiError;
 import belt.model.Network;
+import belt.spec.ApiError;
 import java.util.Optional;
 
 /// The cluster's networks in this node's engine, for containers without a service. Implemented by the daemon.

@@ -2,11 +2,9 @@ package belt.http.swarm.network;
 
 import belt.core.BeltException;
 import belt.http.dto.AttachedContainerJson;
-import belt.http.dto.Fields;
 import belt.http.dto.NetworkJson;
 import belt.http.json.Json;
-import belt.http.json.JsonWriter;
-import belt.http.server.ApiError;
+import belt.http.json.JsonBodies;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -17,6 +15,8 @@ import belt.http.swarm.node.LogTime;
 import belt.http.swarm.node.Lookup;
 import belt.model.AttachedContainer;
 import belt.model.Network;
+import belt.spec.ApiError;
+import belt.spec.json.JsonWriter;
 import belt.store.NetworkUse;
 import belt.store.Store;
 import belt.store.View;
@@ -106,7 +106,7 @@ public final class ClusterNetworksApi {
     }
 
     private static Json json(Consumer<JsonWriter> body) throws IOException {
-        return Json.parse(JsonWriter.bytes(body));
+        return Json.parse(JsonBodies.bytes(body));
     }
 
     /// Names and ids match partially, as in Docker.
@@ -151,7 +151,7 @@ public final class ClusterNetworksApi {
     ///
     /// @param body an {@link AttachedContainerJson}, like the response
     static Json attach(LocalNode.Standing.Leading cluster, byte[] body) throws IOException {
-        AttachedContainer wanted = AttachedContainerJson.read(Fields.parse(body));
+        AttachedContainer wanted = AttachedContainerJson.read(JsonBodies.parse(body));
         AttachedContainer given = cluster.control().attachContainer(wanted);
         return json(out -> AttachedContainerJson.write(out, given));
     }
@@ -160,7 +160,7 @@ public final class ClusterNetworksApi {
     ///
     /// @param body `{"IDs": [...]}`, the ids of their attachments
     static Json detach(LocalNode.Standing.Leading cluster, byte[] body) {
-        cluster.control().detachContainers(Fields.parse(body).texts("IDs"));
+        cluster.control().detachContainers(JsonBodies.parse(body).texts("IDs"));
         return new Json.Obj(Map.of());
     }
 

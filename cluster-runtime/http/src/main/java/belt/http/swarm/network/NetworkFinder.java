@@ -2,11 +2,11 @@ package belt.http.swarm.network;
 
 import belt.http.json.Json;
 import belt.http.relay.Engine;
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.LocalNode;
 import belt.model.NetworkSpec;
+import belt.spec.ApiError;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

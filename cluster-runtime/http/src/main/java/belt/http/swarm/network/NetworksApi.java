@@ -7,14 +7,10 @@ import static belt.http.swarm.network.NetworkFinder.LABEL;
 import static belt.http.swarm.network.NetworkFinder.ON_EVERY_NODE;
 import static belt.http.swarm.network.NetworkFinder.encode;
 
-import belt.http.check.NetworkCheck;
-import belt.http.dto.Fields;
-import belt.http.dto.NetworkSpecReader;
 import belt.http.json.Json;
-import belt.http.json.JsonWriter;
+import belt.http.json.JsonBodies;
 import belt.http.relay.Engine;
 import belt.http.relay.EngineForClient;
-import belt.http.server.ApiError;
 import belt.http.server.ApiHandler;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
@@ -25,6 +21,11 @@ import belt.http.swarm.node.LocalNode;
 import belt.http.swarm.node.Lookup;
 import belt.model.Network;
 import belt.model.NetworkSpec;
+import belt.spec.ApiError;
+import belt.spec.check.NetworkCheck;
+import belt.spec.json.Fields;
+import belt.spec.json.JsonWriter;
+import belt.spec.json.NetworkSpecJson;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -184,7 +185,7 @@ public final class NetworksApi {
     private void create(Exchange exchange, List<String> parts)
             throws IOException, InterruptedException {
         Optional<Fields> body = fields(exchange.body(BODY_LIMIT_BYTES));
-        if (body.isPresent() && NetworkSpecReader.isForCluster(body.get())) {
+        if (body.isPresent() && NetworkSpecJson.isForCluster(body.get())) {
             if (local.standing() instanceof LocalNode.Standing.Worker) {
                 throw new ApiError(
                         403,
@@ -210,7 +211,7 @@ public final class NetworksApi {
 
     private static Optional<Fields> fields(byte[] body) {
         try {
-            return Optional.of(Fields.parse(body));
+            return Optional.of(JsonBodies.parse(body));
         } catch (ApiError e) {
             return Optional.empty(); // the engine reports the error more precisely
         }
@@ -219,7 +220,7 @@ public final class NetworksApi {
     private static void createHere(
             Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
             throws IOException, InterruptedException {
-        NetworkSpec spec = NetworkSpecReader.read(Fields.parse(exchange.body(BODY_LIMIT_BYTES)));
+        NetworkSpec spec = NetworkSpecJson.read(JsonBodies.parse(exchange.body(BODY_LIMIT_BYTES)));
         NetworkCheck.check(spec);
         Network network = cluster.control().createNetwork(spec);
         exchange.json(

@@ -1,9 +1,9 @@
 package belt.http.swarm.network;
 
 import belt.http.json.Json;
-import belt.http.server.ApiError;
 import belt.model.Network;
 import belt.model.NetworkAttachment;
+import belt.spec.ApiError;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package belt.http.swarm.node;
 
-import belt.http.json.JsonWriter;
-import belt.http.server.ApiError;
+import belt.spec.ApiError;
+import belt.spec.json.JsonWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,10 @@
 package belt.http.swarm.node;
 
 import belt.http.json.Json;
-import belt.http.json.JsonWriter;
-import belt.http.server.ApiError;
+import belt.http.json.JsonBodies;
 import belt.http.server.Exchange;
+import belt.spec.ApiError;
+import belt.spec.json.JsonWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -94,7 +95,7 @@ public final class Filters {
     /// In the form in which clients send them.
     public String text() {
         return new String(
-                        JsonWriter.bytes(json ->
+                        JsonBodies.bytes(json ->
                                 json.object(o ->
                                         values.forEach((key, all) ->
                                                 o.array(key, all, JsonWriter::value)))),

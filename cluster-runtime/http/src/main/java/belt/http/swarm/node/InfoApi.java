@@ -1,15 +1,16 @@
 package belt.http.swarm.node;
 
 import belt.http.dto.SwarmJson;
-import belt.http.dto.Words;
 import belt.http.json.Json;
-import belt.http.json.JsonWriter;
+import belt.http.json.JsonBodies;
 import belt.http.relay.Engine;
 import belt.http.relay.EngineForClient;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
 import belt.model.Cluster;
+import belt.spec.json.JsonWriter;
+import belt.spec.json.Words;
 import belt.store.Store;
 import belt.store.View;
 import java.io.IOException;
@@ -55,7 +56,7 @@ public final class InfoApi {
         }
         Optional<Counts> counts = counts();
         boolean warn = counts.map(c -> c.managers() == 2).orElse(false);
-        members.put("Swarm", Json.parse(JsonWriter.bytes(json -> swarm(json, counts, warn))));
+        members.put("Swarm", Json.parse(JsonBodies.bytes(json -> swarm(json, counts, warn))));
         if (warn) {
             List<Json> warnings = new ArrayList<>();
             if (members.get("Warnings") instanceof Json.Arr before) {

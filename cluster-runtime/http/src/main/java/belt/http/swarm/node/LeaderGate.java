@@ -1,14 +1,14 @@
 package belt.http.swarm.node;
 
 import belt.core.Deadline;
-import belt.http.dto.Rpc;
 import belt.http.json.Json;
 import belt.http.relay.Engine;
 import belt.http.relay.LeaderForwarder;
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Router;
 import belt.model.NodeId;
+import belt.spec.ApiError;
+import belt.spec.Rpc;
 import belt.store.Store;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package belt.http.swarm.node;
 
-import belt.http.server.ApiError;
+import belt.spec.ApiError;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package belt.http.swarm.node;
 
-import belt.http.server.ApiError;
 import belt.model.FileKind;
 import belt.model.Network;
 import belt.model.Node;
@@ -10,6 +9,7 @@ import belt.model.ServiceId;
 import belt.model.StoredFile;
 import belt.model.Task;
 import belt.model.TaskId;
+import belt.spec.ApiError;
 import belt.store.View;
 import java.util.Collection;
 import java.util.List;

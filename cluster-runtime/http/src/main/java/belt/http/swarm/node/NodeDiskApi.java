@@ -1,11 +1,7 @@
 package belt.http.swarm.node;
 
 import belt.core.ClaimLabel;
-import belt.http.dto.Fields;
 import belt.http.dto.VolumeJson;
-import belt.http.dto.Words;
-import belt.http.json.JsonWriter;
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -14,6 +10,10 @@ import belt.model.InactiveCopy;
 import belt.model.NodeVolumes;
 import belt.model.StagedCopy;
 import belt.model.VolumeIdentity;
+import belt.spec.ApiError;
+import belt.spec.json.Fields;
+import belt.spec.json.JsonWriter;
+import belt.spec.json.Words;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,7 +1,8 @@
 package belt.http.swarm.node;
 
 import belt.http.json.Json;
-import belt.http.json.JsonWriter;
+import belt.http.json.JsonBodies;
+import belt.spec.json.JsonWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -21,7 +22,7 @@ public record OwnInfo(
 
     Json document() {
         try {
-            return Json.parse(JsonWriter.bytes(this::write));
+            return Json.parse(JsonBodies.bytes(this::write));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

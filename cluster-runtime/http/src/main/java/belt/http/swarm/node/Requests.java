@@ -1,8 +1,9 @@
 package belt.http.swarm.node;
 
-import belt.http.dto.Fields;
-import belt.http.server.ApiError;
+import belt.http.json.JsonBodies;
 import belt.http.server.Exchange;
+import belt.spec.ApiError;
+import belt.spec.json.Fields;
 import java.io.IOException;
 import java.util.Locale;
 
@@ -21,7 +22,7 @@ public final class Requests {
                             + (type == null ? "" : type)
                             + "): must be 'application/json'");
         }
-        return Fields.parse(exchange.body(BODY_LIMIT_BYTES));
+        return JsonBodies.parse(exchange.body(BODY_LIMIT_BYTES));
     }
 
     /// Refuses what only a node outside of any cluster can do.

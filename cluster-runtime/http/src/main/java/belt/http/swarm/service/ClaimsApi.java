@@ -1,9 +1,7 @@
 package belt.http.swarm.service;
 
 import belt.core.ClaimLabel;
-import belt.http.dto.Fields;
 import belt.http.dto.VolumeJson;
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -17,6 +15,8 @@ import belt.model.NodeId;
 import belt.model.NodeVolumes;
 import belt.model.StoredResource;
 import belt.model.VolumeClaim;
+import belt.spec.ApiError;
+import belt.spec.json.Fields;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

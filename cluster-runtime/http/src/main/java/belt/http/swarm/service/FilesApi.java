@@ -1,11 +1,7 @@
 package belt.http.swarm.service;
 
 import belt.core.Bytes;
-import belt.http.check.FileCheck;
-import belt.http.dto.FileSpecReader;
-import belt.http.dto.Rpc;
 import belt.http.dto.StoredFileJson;
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -19,6 +15,10 @@ import belt.http.swarm.node.Requests;
 import belt.model.FileKind;
 import belt.model.FileSpec;
 import belt.model.StoredFile;
+import belt.spec.ApiError;
+import belt.spec.Rpc;
+import belt.spec.check.FileCheck;
+import belt.spec.json.FileSpecJson;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -83,7 +83,7 @@ public final class FilesApi {
 
     private void create(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
             throws IOException, InterruptedException {
-        FileSpec spec = FileSpecReader.read(kind, Requests.body(exchange));
+        FileSpec spec = FileSpecJson.read(kind, Requests.body(exchange));
         if (!spec.template().isEmpty() && exchange.version().before(TEMPLATES)) {
             throw ApiError.badRequest(
                     kind
@@ -106,7 +106,7 @@ public final class FilesApi {
     private void update(Exchange exchange, List<String> parts, LocalNode.Standing.Leading cluster)
             throws IOException, InterruptedException {
         long version = Requests.version(exchange, kind.toString());
-        FileSpec wanted = FileSpecReader.read(kind, Requests.body(exchange));
+        FileSpec wanted = FileSpecJson.read(kind, Requests.body(exchange));
         StoredFile file = find(cluster, parts);
         boolean same =
                 wanted.name().equals(file.name())

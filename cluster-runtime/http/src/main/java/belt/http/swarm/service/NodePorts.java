@@ -1,10 +1,10 @@
 package belt.http.swarm.service;
 
-import belt.http.dto.Rpc;
 import belt.model.PortConfig;
 import belt.model.Protocol;
 import belt.model.PublishMode;
 import belt.model.ServiceSpec;
+import belt.spec.Rpc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ final class NodePorts {
     /// Rejects such ports newly published by a spec, if this node uses the port: sshd may listen elsewhere.
     ///
     /// @param before the service's previous spec; null for a new one
-    /// @throws belt.http.server.ApiError 400
+    /// @throws belt.spec.ApiError 400
     static void check(ServiceSpec spec, @Nullable ServiceSpec before) {
         check(spec, before, NodePorts::isTaken);
     }

@@ -1,6 +1,5 @@
 package belt.http.swarm.service;
 
-import belt.http.json.JsonWriter;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -14,6 +13,7 @@ import belt.model.NodeId;
 import belt.model.Service;
 import belt.model.ServiceId;
 import belt.model.TaskId;
+import belt.spec.json.JsonWriter;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

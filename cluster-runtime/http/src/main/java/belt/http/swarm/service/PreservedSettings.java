@@ -1,13 +1,13 @@
 package belt.http.swarm.service;
 
 import belt.core.ClaimLabel;
-import belt.http.dto.Fields;
 import belt.http.server.Exchange;
 import belt.http.swarm.node.BeltLabels;
 import belt.http.swarm.node.ClientKind;
 import belt.model.ServiceMode;
 import belt.model.ServiceSpec;
 import belt.model.schedule.Schedule;
+import belt.spec.json.Fields;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

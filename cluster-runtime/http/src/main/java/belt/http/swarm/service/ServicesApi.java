@@ -1,14 +1,8 @@
 package belt.http.swarm.service;
 
 import belt.core.Secret;
-import belt.http.check.ServiceCheck;
-import belt.http.dto.Fields;
 import belt.http.dto.OlderClient;
-import belt.http.dto.ServiceDefaults;
 import belt.http.dto.ServiceJson;
-import belt.http.dto.ServiceSpecReader;
-import belt.http.dto.Words;
-import belt.http.server.ApiError;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -23,6 +17,12 @@ import belt.model.ServiceId;
 import belt.model.ServiceSpec;
 import belt.model.backup.BackupSettings;
 import belt.model.scale.Autoscale;
+import belt.spec.ApiError;
+import belt.spec.ServiceDefaults;
+import belt.spec.check.ServiceCheck;
+import belt.spec.json.Fields;
+import belt.spec.json.ServiceSpecJson;
+import belt.spec.json.Words;
 import belt.store.View;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -113,7 +113,7 @@ public final class ServicesApi {
     }
 
     private static ServiceSpec read(Exchange exchange, Fields body) {
-        return OlderClient.drop(ServiceSpecReader.read(body), exchange.version());
+        return OlderClient.drop(ServiceSpecJson.read(body), exchange.version());
     }
 
     private void inspect(

@@ -1,10 +1,10 @@
 package belt.http.swarm.service;
 
-import belt.http.dto.Words;
-import belt.http.server.ApiError;
 import belt.http.server.Query;
 import belt.model.Task;
 import belt.model.TaskState;
+import belt.spec.ApiError;
+import belt.spec.json.Words;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,7 +1,6 @@
 package belt.http.swarm.service;
 
 import belt.http.dto.TaskJson;
-import belt.http.dto.Words;
 import belt.http.server.Exchange;
 import belt.http.server.Permission;
 import belt.http.server.Router;
@@ -16,6 +15,7 @@ import belt.model.ServiceSpec;
 import belt.model.Task;
 import belt.model.TaskSpec;
 import belt.model.TaskState;
+import belt.spec.json.Words;
 import belt.store.View;
 import java.io.IOException;
 import java.util.Arrays;

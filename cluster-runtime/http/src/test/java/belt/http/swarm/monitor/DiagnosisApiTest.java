@@ -2,8 +2,6 @@ package belt.http.swarm.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.http.json.JsonWriter;
-import belt.http.server.ApiError;
 import belt.http.server.ApiServer;
 import belt.http.server.ClientRights;
 import belt.http.server.Listener;
@@ -11,6 +9,8 @@ import belt.http.server.Router;
 import belt.http.swarm.node.Diagnosis;
 import belt.http.swarm.node.Diagnosis.Probe;
 import belt.http.testkit.RawClient;
+import belt.spec.ApiError;
+import belt.spec.json.JsonWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.http.dto.MetricsText;
 import belt.http.relay.LeaderForwarder;
-import belt.http.server.ApiError;
 import belt.http.server.ApiServer;
 import belt.http.server.ClientRights;
 import belt.http.server.Listener;
@@ -14,6 +13,7 @@ import belt.http.swarm.node.LeaderGate;
 import belt.http.swarm.node.OwnInfo;
 import belt.http.testkit.RawClient;
 import belt.http.testkit.StoredCluster;
+import belt.spec.ApiError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package belt.http.swarm.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.http.dto.Fields;
-import belt.http.dto.ServiceSpecReader;
-import belt.http.server.ApiError;
+import belt.http.json.JsonBodies;
 import belt.model.ServiceSpec;
+import belt.spec.ApiError;
+import belt.spec.json.ServiceSpecJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class NodePortsTest {
                 [{"Protocol":"tcp","TargetPort":80,"PublishedPort":%d,"PublishMode":"%s"}]}}\
                 """
                         .formatted(port, mode);
-        return ServiceSpecReader.read(Fields.parse(body.getBytes(StandardCharsets.UTF_8)));
+        return ServiceSpecJson.read(JsonBodies.parse(body.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Test

@@ -1,0 +1,70 @@
+package belt.client;
+
+import belt.core.BeltException;
+import belt.model.FileReference;
+import belt.model.FileSpec;
+import belt.model.NetworkSpec;
+import belt.model.ServiceSpec;
+import belt.spec.ApiError;
+import belt.spec.check.FileCheck;
+import belt.spec.check.NetworkCheck;
+import belt.spec.check.ServiceCheck;
+import belt.spec.json.SpecCodec;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// Runs a manager's stateless validation without sending a request, so that a plan rejects what the manager would
+/// reject. Each method throws the {@link BeltException} that the manager's response would cause.
+public final class Preflight {
+    /// Stands in for a name or an id that is assigned later.
+    private static final String PENDING = "pending";
+
+    private Preflight() {}
+
+    /// The service's name and the ids of its secrets and configs may still be empty.
+    public static void check(ServiceSpec spec) {
+        ServiceSpec complete =
+                spec.withName(spec.name().isEmpty() ? PENDING : spec.name())
+                        .changeContainer(container ->
+                                container
+                                        .secrets(withIds(spec.container().secrets()))
+                                        .configs(withIds(spec.container().configs())));
+        check(SpecCodec.SERVICE, complete, ServiceCheck::check);
+    }
+
+    public static void check(NetworkSpec spec) {
+        check(SpecCodec.NETWORK, spec, NetworkCheck::check);
+    }
+
+    public static void check(FileSpec spec) {
+        check(SpecCodec.file(spec.kind()), spec, FileCheck::check);
+    }
+
+    /// Reads a spec that a user wrote in the API's form.
+    public static <T> T parse(SpecCodec<T> codec, Map<?, ?> members) {
+        try {
+            return codec.parse(members);
+        } catch (ApiError e) {
+            throw failure(e);
+        }
+    }
+
+    /// The spec is encoded and parsed first, because the manager rejects some values while it reads them.
+    private static <T> void check(SpecCodec<T> codec, T spec, Consumer<T> rules) {
+        try {
+            rules.accept(codec.parse(codec.encode(spec)));
+        } catch (ApiError e) {
+            throw failure(e);
+        }
+    }
+
+    private static BeltException failure(ApiError error) {
+        return ApiFailure.of(
+                error.status(), JsonObject.empty().put(error.text(), "message").bytes(), "");
+    }
+
+    private static List<FileReference> withIds(List<FileReference> files) {
+        return files.stream().map(file -> file.withId(PENDING)).toList();
+    }
+}

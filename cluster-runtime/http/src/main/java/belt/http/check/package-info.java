@@ -1,5 +1,0 @@
-/// Validates requests without the cluster's state: pure functions with Swarm's own texts.
-@NullMarked
-package belt.http.check;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,20 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>belt</groupId>
+    <artifactId>belt-parent</artifactId>
+    <version>0.2.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>belt-spec</artifactId>
+  <name>belt-spec</name>
+  <description>the JSON codec, defaults, validation and diff of specs</description>
+
+  <dependencies>
+    <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-model</artifactId></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-net</artifactId></dependency>
+    <dependency><groupId>belt</groupId><artifactId>belt-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
+  </dependencies>
+</project>

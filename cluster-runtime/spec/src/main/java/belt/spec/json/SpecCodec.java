@@ -1,0 +1,66 @@
+package belt.spec.json;
+
+import belt.model.ClusterSpec;
+import belt.model.FileKind;
+import belt.model.FileSpec;
+import belt.model.NetworkSpec;
+import belt.model.NodeSpec;
+import belt.model.ServiceSpec;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Converts one kind of spec to and from the members of its JSON object.
+public final class SpecCodec<T> {
+    public static final SpecCodec<ServiceSpec> SERVICE =
+            new SpecCodec<>(ServiceSpecJson::read, ServiceSpecJson::members);
+    public static final SpecCodec<NetworkSpec> NETWORK =
+            new SpecCodec<>(NetworkSpecJson::read, NetworkSpecJson::members);
+    public static final SpecCodec<NodeSpec> NODE =
+            new SpecCodec<>(NodeSpecJson::read, NodeSpecJson::members);
+    public static final SpecCodec<ClusterSpec> CLUSTER =
+            new SpecCodec<>(
+                    fields -> ClusterSpecJson.read(fields, ClusterSpec.DEFAULT),
+                    ClusterSpecJson::members);
+
+    private final Function<Fields, T> reader;
+    private final BiConsumer<JsonWriter, T> writer;
+
+    private SpecCodec(Function<Fields, T> reader, BiConsumer<JsonWriter, T> writer) {
+        this.reader = reader;
+        this.writer = writer;
+    }
+
+    public static SpecCodec<FileSpec> file(FileKind kind) {
+        return new SpecCodec<>(fields -> FileSpecJson.read(kind, fields), FileSpecJson::members);
+    }
+
+    /// Reads a manager's response. Values that only a newer version knows are read as defaults.
+    ///
+    /// @throws ApiError if a member has the wrong type
+    public T decode(Map<?, ?> members) {
+        return reader.apply(Fields.ofResponse(members));
+    }
+
+    /// Reads a spec the way a manager reads a request.
+    ///
+    /// @throws ApiError with the manager's response
+    public T parse(Map<?, ?> members) {
+        return reader.apply(Fields.ofRequest(members));
+    }
+
+    public Map<String, @Nullable Object> encode(T spec) {
+        var tree = new TreeSink();
+        writer.accept(new JsonWriter(tree), spec);
+        return tree.members();
+    }
+
+    /// Applies a change to a stored spec. Everything that the change does not touch is preserved, including members
+    /// and values that this version does not know.
+    public Map<String, @Nullable Object> update(Map<?, ?> stored, UnaryOperator<T> change) {
+        T before = decode(stored);
+        return ThreeWayMerge.objects(stored, encode(before), encode(change.apply(before)));
+    }
+}

@@ -1,0 +1,146 @@
+package belt.spec.json;
+
+import belt.model.Availability;
+import belt.model.EndpointMode;
+import belt.model.FailureAction;
+import belt.model.Protocol;
+import belt.model.PublishMode;
+import belt.model.RestartCondition;
+import belt.model.Role;
+import belt.model.ServiceMode;
+import belt.model.UpdateOrder;
+import belt.spec.ApiError;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// Docker's names of enum constants: lower case, with `-` or `_` between words.
+public final class Words {
+    private Words() {}
+
+    /// `READY` → `ready`, `ROLLBACK_STARTED` → `rollback_started`.
+    public static String of(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+
+    /// `replicated`, `global`, `replicated-job`, `global-job`.
+    public static String of(ServiceMode mode) {
+        return switch (mode) {
+            case ServiceMode.Replicated _ -> "replicated";
+            case ServiceMode.Global _ -> "global";
+            case ServiceMode.ReplicatedJob _ -> "replicated-job";
+            case ServiceMode.GlobalJob _ -> "global-job";
+        };
+    }
+
+    /// `STOP_FIRST` → `stop-first`.
+    public static String dashed(Enum<?> value) {
+        return of(value).replace('_', '-');
+    }
+
+    static Role role(Fields from, String name) {
+        String word = from.text(name);
+        return switch (word.toLowerCase(Locale.ROOT)) {
+            case "worker" -> Role.WORKER;
+            case "manager" -> Role.MANAGER;
+            default -> {
+                from.rejectRequest(ApiError.badRequest("invalid Role: \"" + word + "\""));
+                yield Role.WORKER;
+            }
+        };
+    }
+
+    static Availability availability(Fields from, String name) {
+        String word = from.text(name);
+        return switch (word.toLowerCase(Locale.ROOT)) {
+            case "active" -> Availability.ACTIVE;
+            case "pause" -> Availability.PAUSE;
+            case "drain" -> Availability.DRAIN;
+            default -> {
+                from.rejectRequest(ApiError.badRequest("invalid Availability: \"" + word + "\""));
+                yield Availability.PAUSE;
+            }
+        };
+    }
+
+    static @Nullable RestartCondition condition(Fields from, String name) {
+        String word = from.text(name);
+        return switch (word) {
+            case "" -> null;
+            case "any" -> RestartCondition.ANY;
+            case "on-failure" -> RestartCondition.ON_FAILURE;
+            case "none" -> RestartCondition.NONE;
+            default -> {
+                from.rejectRequest(
+                        ApiError.badRequest("invalid RestartCondition: \"" + word + "\""));
+                yield null;
+            }
+        };
+    }
+
+    static @Nullable FailureAction failureAction(Fields from, String name) {
+        String word = from.text(name);
+        return switch (word) {
+            case "" -> null;
+            case "pause" -> FailureAction.PAUSE;
+            case "continue" -> FailureAction.CONTINUE;
+            case "rollback" -> FailureAction.ROLLBACK;
+            default -> {
+                from.rejectRequest(
+                        ApiError.badRequest("unrecognized update failure action \"" + word + "\""));
+                yield null;
+            }
+        };
+    }
+
+    static @Nullable UpdateOrder order(Fields from, String name) {
+        String word = from.text(name);
+        return switch (word) {
+            case "" -> null;
+            case "stop-first" -> UpdateOrder.STOP_FIRST;
+            case "start-first" -> UpdateOrder.START_FIRST;
+            default -> {
+                from.rejectRequest(
+                        ApiError.badRequest("unrecognized update order \"" + word + "\""));
+                yield null;
+            }
+        };
+    }
+
+    static EndpointMode endpointMode(Fields from, String name) {
+        String word = from.text(name);
+        return switch (word.toLowerCase(Locale.ROOT)) {
+            case "", "vip" -> EndpointMode.VIP;
+            case "dnsrr" -> EndpointMode.DNSRR;
+            default -> {
+                from.rejectRequest(
+                        ApiError.badRequest("invalid EndpointSpec.Mode: \"" + word + "\""));
+                yield EndpointMode.VIP;
+            }
+        };
+    }
+
+    static Protocol protocol(Fields from, String name) {
+        String word = from.text(name);
+        return switch (word.toLowerCase(Locale.ROOT)) {
+            case "", "tcp" -> Protocol.TCP;
+            case "udp" -> Protocol.UDP;
+            case "sctp" -> Protocol.SCTP;
+            default -> {
+                from.rejectRequest(ApiError.badRequest("invalid protocol: \"" + word + "\""));
+                yield Protocol.TCP;
+            }
+        };
+    }
+
+    static PublishMode publishMode(Fields from, String name) {
+        String word = from.text(name);
+        return switch (word.toLowerCase(Locale.ROOT)) {
+            case "", "ingress" -> PublishMode.INGRESS;
+            case "host" -> PublishMode.HOST;
+            default -> {
+                from.rejectRequest(ApiError.badRequest("invalid PublishMode: \"" + word + "\""));
+                yield PublishMode.INGRESS;
+            }
+        };
+    }
+}
