@@ -7,12 +7,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The members of a JSON object, read as Go does: `null` counts as absent, unknown members are ignored, wrong types
-/// rejected. Values are maps, lists, strings, booleans and numbers.
+/// The members of a JSON object, read as Go does: `null` counts as absent, unknown members are ignored.
+/// Values are maps, lists, strings, booleans and numbers.
 ///
-/// A request is read strictly, and its names are case-insensitive. A response may come from a newer manager, so values
+/// A request is read strictly, and its names are case-insensitive. A response may come from a newer manager, so types and values
 /// that this version does not support are read as defaults.
 public final class Fields {
     /// A number exactly as it was written.
@@ -63,11 +64,14 @@ public final class Fields {
         return found == null ? null : cast(name, found, type, goType);
     }
 
-    private static <T> T cast(String name, @Nullable Object value, Class<T> type, String goType) {
-        if (value == null || !type.isInstance(value)) {
-            throw mismatch(name, kind(value), goType);
+    /// Null for a value of another type in a response.
+    private <T> @Nullable T cast(
+            String name, @Nullable Object value, Class<T> type, String goType) {
+        if (type.isInstance(value)) {
+            return type.cast(value);
         }
-        return type.cast(value);
+        rejectRequest(mismatch(name, kind(value), goType));
+        return null;
     }
 
     private static String kind(@Nullable Object value) {
@@ -114,14 +118,15 @@ public final class Fields {
         try {
             return new BigDecimal(digits).longValueExact();
         } catch (ArithmeticException | NumberFormatException e) {
-            throw mismatch(name, "number " + digits, "int64");
+            rejectRequest(mismatch(name, "number " + digits, "int64"));
+            return null;
         }
     }
 
-    private static String digits(String name, Object value, String goType) {
-        return value instanceof Number
+    private String digits(String name, Object value, String goType) {
+        return value instanceof Number || cast(name, value, Numeral.class, goType) != null
                 ? value.toString()
-                : cast(name, value, Numeral.class, goType).digits();
+                : "0";
     }
 
     /// A floating-point number; 0 if absent.
@@ -163,8 +168,8 @@ public final class Fields {
     }
 
     private Fields nested(String name, @Nullable Object value) {
-        return new Fields(
-                value == null ? Map.of() : cast(name, value, Map.class, "object"), request);
+        Map<?, ?> object = value == null ? null : cast(name, value, Map.class, "object");
+        return new Fields(object == null ? Map.of() : object, request);
     }
 
     /// A list of objects; empty if absent.
@@ -180,7 +185,8 @@ public final class Fields {
     public List<List<String>> textLists(String name) {
         List<List<String>> all = new ArrayList<>();
         for (Object element : elements(name)) {
-            all.add(texts(name, cast(name, element, List.class, "[]string")));
+            List<?> inner = cast(name, element, List.class, "[]string");
+            all.add(inner == null ? List.of() : texts(name, inner));
         }
         return all;
     }
@@ -190,10 +196,10 @@ public final class Fields {
         return texts(name, elements(name));
     }
 
-    private static List<String> texts(String name, List<?> elements) {
+    private List<String> texts(String name, List<?> elements) {
         List<String> all = new ArrayList<>();
         for (Object element : elements) {
-            all.add(cast(name, element, String.class, "string"));
+            all.add(asText(name, element));
         }
         return all;
     }
@@ -209,9 +215,11 @@ public final class Fields {
         object(name)
                 .members
                 .forEach((key, value) ->
-                        all.put(
-                                String.valueOf(key),
-                                value == null ? "" : cast(name, value, String.class, "string")));
+                        all.put(String.valueOf(key), value == null ? "" : asText(name, value)));
         return all;
+    }
+
+    private String asText(String name, @Nullable Object value) {
+        return Objects.requireNonNullElse(cast(name, value, String.class, "string"), "");
     }
 }

@@ -39,7 +39,7 @@ public final class SpecCodec<T> {
 
     /// Reads a manager's response. Values that only a newer version knows are read as defaults.
     ///
-    /// @throws ApiError if a member has the wrong type
+    /// @throws ApiError for a corrupt value, such as invalid Base64
     public T decode(Map<?, ?> members) {
         return reader.apply(Fields.ofResponse(members));
     }
