@@ -98,7 +98,7 @@ class DeploymentsTest {
         assertThat(run.err).contains("0 of 0 tasks running");
         Await.until(
                 "it has ended",
-                () -> nodes.api().tasks().list(Map.of()).getFirst().state().word(),
+                () -> nodes.api().tasks().list(Map.of()).getFirst().stateText(),
                 "complete"::equals);
         run.belt(0, "service", "update", "--label-add", "a=b", "shop_once");
         assertThat(run.err).contains("0 of 1 tasks running, 1 completed");

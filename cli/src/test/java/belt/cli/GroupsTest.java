@@ -8,6 +8,7 @@ import belt.client.NodeSummary;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeMachine;
 import belt.daemon.testkit.TestNode;
+import belt.model.Availability;
 import belt.model.LocalVolume;
 import belt.model.NodeDescription;
 import belt.model.NodeVolumes;
@@ -60,7 +61,7 @@ class GroupsTest {
         String text =
                 "{machines: [{name: 'pool[1:9]', provider: booting, size: 1gb, min: %d, max: %d, labels: {tier: web}}], autoscale: {budget: none}}"
                         .formatted(min, max);
-        cluster.api().cluster().change(spec -> spec.put(text, "Labels", GroupLabels.RULES));
+        cluster.api().cluster().change(spec -> spec.withLabel(GroupLabels.RULES, text));
     }
 
     /// Makes workers as an operator does, without the group's labels.
@@ -207,7 +208,8 @@ class GroupsTest {
                 machine ->
                         machine.holding(() -> {
                             written.compareAndSet(
-                                    false, cluster.node("pool3").availability().equals("drain"));
+                                    false,
+                                    cluster.node("pool3").availability() == Availability.DRAIN);
                             return written.get()
                                     ? new NodeVolumes(List.of(), List.of(), List.of("/srv/late"))
                                     : NodeVolumes.NONE;
@@ -217,7 +219,7 @@ class GroupsTest {
 
         awaitLater("pool3 is not needed, and stays: it holds data in /srv/late");
         awaitPool("pool1", "pool2", "pool3");
-        assertThat(cluster.node("pool3").availability()).isEqualTo("active");
+        assertThat(cluster.node("pool3").availability()).isEqualTo(Availability.ACTIVE);
         assertThat(controller.errSoFar())
                 .contains("pool2 is not needed, and stays: it has not reported");
         awaitWhy("pool", "pool1 is not needed, and stays: it holds volume uploads");
@@ -256,6 +258,6 @@ class GroupsTest {
                                 .anyMatch(node ->
                                         node.hostname().equals(name)
                                                 && node.ready()
-                                                && node.spec().has("Labels", "tier")));
+                                                && node.labels().containsKey("tier")));
     }
 }

@@ -6,12 +6,13 @@ import belt.cli.hosts.ChangeGate;
 import belt.cli.hosts.Host;
 import belt.cli.hosts.Hosts;
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.client.TaskSummary;
 import belt.core.Sha256;
 import belt.core.ShellWords;
 import belt.daemon.testkit.Await;
+import belt.model.Availability;
+import belt.model.ClusterSpec;
 import belt.operations.membership.operation.ClusterOperation;
 import belt.pki.OperatorCa;
 import java.io.IOException;
@@ -184,7 +185,7 @@ final class HostedCluster implements AutoCloseable {
     }
 
     Map<String, String> labels(String node) {
-        return node(node).spec().textMap("Labels");
+        return node(node).labels();
     }
 
     List<String> managers() {
@@ -218,8 +219,8 @@ final class HostedCluster implements AutoCloseable {
     /// The records of operations that have not ended, by their numbers.
     Map<String, String> openOperations() {
         var open = new HashMap<String, String>();
-        JsonObject spec = api().cluster().inspect().object("Spec");
-        spec.textMap("Labels")
+        ClusterSpec spec = api().cluster().inspect().spec();
+        spec.labels()
                 .forEach((label, record) -> {
                     if (label.startsWith(ClusterOperation.LABEL)
                             && !record.matches(".*\"state\":\"(done|failed)\".*")) {
@@ -235,9 +236,9 @@ final class HostedCluster implements AutoCloseable {
         List<NodeSummary> nodes = nodes();
         assertThat(nodes).hasSize(5).filteredOn(NodeSummary::manager).hasSize(3);
         for (NodeSummary node : nodes) {
-            assertThat(node.spec().textMap("Labels")).as(node.hostname()).doesNotContainKeys(MARKS);
-            assertThat(node.availability()).as(node.hostname()).isEqualTo("active");
-            assertThat(node.role())
+            assertThat(node.labels()).as(node.hostname()).doesNotContainKeys(MARKS);
+            assertThat(node.availability()).as(node.hostname()).isEqualTo(Availability.ACTIVE);
+            assertThat(node.roleText())
                     .as(node.hostname())
                     .isEqualTo(node.manager() ? "manager" : "worker");
         }

@@ -51,7 +51,7 @@ class LargeServiceTest {
                                                                     TASKS)
                                                             .stream()
                                                             .anyMatch(task ->
-                                                                    !task.state()
+                                                                    !task.status()
                                                                             .error()
                                                                             .isEmpty())))
                     .isTrue();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.cli.Scenario.Attempt;
 import belt.cli.hosts.ChangeGate.Change;
+import belt.model.Availability;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -30,7 +31,8 @@ class NodeDrainTest {
                                     .hasSize(5)
                                     .doesNotContainAnyElementsOf(workers);
                             for (String worker : workers) {
-                                assertThat(cluster.node(worker).availability()).isEqualTo("drain");
+                                assertThat(cluster.node(worker).availability())
+                                        .isEqualTo(Availability.DRAIN);
                                 assertThat(cluster.host(worker).tasks()).isZero();
                                 cluster.belt("node update --availability active " + worker);
                             }
@@ -53,7 +55,7 @@ class NodeDrainTest {
                             cluster,
                             "node drain " + worker,
                             new Change("POST /nodes/ID/update", 1));
-            assertThat(cluster.node(worker).availability()).isEqualTo("pause");
+            assertThat(cluster.node(worker).availability()).isEqualTo(Availability.PAUSE);
 
             cluster.belt(again);
             assertThat(cluster.tasks().values()).hasSize(5).doesNotContain(worker);
@@ -70,7 +72,7 @@ class NodeDrainTest {
             cluster.gate().at(new Change("POST /nodes/ID/update", 2), () -> other.run("undo"));
             cluster.belt("node drain " + worker);
             assertThat(other.err).contains("[history.in-progress]");
-            assertThat(cluster.node(worker).availability()).isEqualTo("drain");
+            assertThat(cluster.node(worker).availability()).isEqualTo(Availability.DRAIN);
 
             cluster.belt("undo");
             cluster.assertWhole();
@@ -92,7 +94,9 @@ class NodeDrainTest {
                                             .nodes()
                                             .change(
                                                     other,
-                                                    spec -> spec.put("pause", "Availability")));
+                                                    spec ->
+                                                            spec.withAvailability(
+                                                                    Availability.PAUSE)));
             assertThat(cluster.belt(10, "node drain " + worker).err)
                     .contains("tasks of web cannot run elsewhere", "have their availability back");
 

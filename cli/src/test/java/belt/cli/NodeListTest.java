@@ -34,7 +34,7 @@ class NodeListTest {
                         })
                         .heartbeat(Duration.ofMinutes(1))
                         .start();
-        cluster.api().nodes().change("node2", spec -> spec.put("a", "Labels", "rack"));
+        cluster.api().nodes().change("node2", spec -> spec.withLabel("rack", "a"));
     }
 
     @AfterAll
@@ -54,7 +54,7 @@ class NodeListTest {
                 List::isEmpty);
         assertThat(api.nodes().list())
                 .hasSize(5)
-                .allMatch(node -> node.document().has("Description", "TLSInfo", "TrustRoot"));
+                .allMatch(node -> !node.description().tls().trustRoot().isEmpty());
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.cli.Scenario.Attempt;
 import belt.cli.hosts.ChangeGate.Change;
 import belt.cli.hosts.Host;
+import belt.model.Availability;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -137,7 +138,7 @@ class NodeUpgradeTest {
             cluster.gate().at(new Change(name + ": start", 1), host::failNextBoot);
             assertThat(cluster.belt(7, "node upgrade --reboot --timeout 1s " + name).err)
                     .contains(name + " is drained for now: the same command continues");
-            assertThat(cluster.node(name).availability()).isEqualTo("drain");
+            assertThat(cluster.node(name).availability()).isEqualTo(Availability.DRAIN);
 
             cluster.belt("node upgrade --reboot " + name);
             cluster.assertWhole();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.cli.hosts.ChangeGate.Change;
 import belt.cli.hosts.Host;
 import belt.client.TaskSummary;
+import belt.model.Availability;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ class OpCommandsTest {
         shared.use(cluster -> {
             String worker = cluster.workers().getFirst();
             KILL.cut(cluster, "node upgrade --reboot " + worker, FIRST_UPDATE);
-            assertThat(cluster.node(worker).availability()).isEqualTo("drain");
+            assertThat(cluster.node(worker).availability()).isEqualTo(Availability.DRAIN);
             assertThat(cluster.belt("node ls").err).contains(worker + " is drained for an upgrade");
 
             assertThat(cluster.belt("op cancel " + open(cluster)).err)
@@ -97,7 +98,8 @@ class OpCommandsTest {
             assertThat(cluster.belt(143, "node upgrade --reboot").err)
                     .contains("cancelled with belt op cancel");
             assertThat(workers).map(Host::boots).containsExactly(boots.get(0) + 1, boots.get(1));
-            assertThat(cluster.nodes()).allMatch(node -> node.availability().equals("active"));
+            assertThat(cluster.nodes())
+                    .allMatch(node -> node.availability() == Availability.ACTIVE);
 
             cluster.belt("op attach " + open(cluster));
             assertThat(workers.get(1).boots()).isEqualTo(boots.get(1) + 1);

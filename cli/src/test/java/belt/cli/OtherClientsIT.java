@@ -99,7 +99,7 @@ class OtherClientsIT {
                 client.services.get("shop_db").update(labels={"com.docker.stack.namespace": "shop", "belt.claims": "more"})
                 END
                 """);
-        assertThat(cluster.api().cluster().inspect().textMap("Spec", "Labels"))
+        assertThat(cluster.api().cluster().inspect().labels())
                 .containsKeys("team", GroupLabels.RULES);
         assertThat(cluster.labels("node4")).containsOnlyKeys("team", "belt.builder");
         assertThat(labels("shop_web")).containsKeys("belt.route.1.host", "belt.autoscale.max");

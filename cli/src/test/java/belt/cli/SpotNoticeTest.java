@@ -8,6 +8,7 @@ import belt.daemon.testkit.Await;
 import belt.daemon.testkit.FakeTask;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
+import belt.model.Availability;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +33,8 @@ class SpotNoticeTest {
             run.belt(0, "service", "create", "-d", "--name", "web", "--replicas", "2", "hello");
             nodes.awaitRunning("web", 2);
             Await.until("the node asks", metadata::questions, count -> count > 0);
-            assertThat(nodes.api().nodes().require("node2").availability()).isEqualTo("active");
+            assertThat(nodes.api().nodes().require("node2").availability())
+                    .isEqualTo(Availability.ACTIVE);
 
             metadata.announce("{\"action\": \"terminate\", \"time\": \"2026-05-04T10:02:00Z\"}");
             Await.until(
@@ -52,8 +54,8 @@ class SpotNoticeTest {
                             nodes.api()
                                     .nodes()
                                     .require("node2")
-                                    .document()
-                                    .has("Spec", "Labels", SpotLabels.DRAIN_REASON))
+                                    .labels()
+                                    .containsKey(SpotLabels.DRAIN_REASON))
                     .isFalse();
         }
     }

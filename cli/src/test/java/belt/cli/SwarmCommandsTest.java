@@ -79,9 +79,7 @@ class SwarmCommandsTest {
             run.belt(10, "op", "cancel", "ca");
 
             run.belt(0, "node", "rm", "node2");
-            Await.until(
-                    "the rotation ends",
-                    () -> !cluster.api().cluster().inspect().flag("RootRotationInProgress"));
+            Await.until("the rotation ends", () -> !cluster.api().cluster().inspect().rotatingCa());
             run.belt(0, "op", "ls", "-q");
             assertThat(run.out).isEmpty();
         }
@@ -106,7 +104,7 @@ class SwarmCommandsTest {
             String url = "http://127.0.0.1:" + receiver.getAddress().getPort() + "/write?db=a&p=";
             world.run().belt(0, "monitor", "push", url + "former");
             world.run().belt(0, "monitor", "push", url + "hunter2");
-            assertThat(api.cluster().inspect().toString())
+            assertThat(api.documents().cluster().toString())
                     .contains("/write?db=a")
                     .doesNotContain("hunter2");
             assertThat(api.files().list(SharedFile.Kind.SECRET)).hasSize(1);
@@ -128,8 +126,10 @@ class SwarmCommandsTest {
             ClusterClient api = world.served().nodes().api();
             api.cluster().setLabel("team", "shop");
             api.cluster().setLabel(PushAddress.LABEL, "http://127.0.0.1:1/write?db=a&p=hunter2");
-            assertThat(api.cluster().inspect().toString()).contains("hunter2");
-            assertThat(api.system().info().toString()).contains("shop").doesNotContain("hunter2");
+            assertThat(api.documents().cluster().toString()).contains("hunter2");
+            assertThat(api.documents().info().toString())
+                    .contains("shop")
+                    .doesNotContain("hunter2");
         }
     }
 

@@ -6,6 +6,8 @@ import belt.client.TaskSummary;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
+import belt.model.Availability;
+import belt.model.TaskState;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -70,14 +72,15 @@ public final class ServedCluster implements AutoCloseable {
         long wanted =
                 service.mode().equals("global")
                         ? api.nodes().list().stream()
-                                .filter(node -> node.availability().equals("active"))
+                                .filter(node -> node.availability() == Availability.ACTIVE)
                                 .count()
                         : service.desired();
         List<TaskSummary> live =
                 api.tasks().list(Map.of("service", id)).stream()
                         .filter(task ->
                                 task.running()
-                                        || List.of("ready", "running").contains(task.desired()))
+                                        || List.of(TaskState.READY, TaskState.RUNNING)
+                                                .contains(task.desired()))
                         .toList();
         List<String> current =
                 api.tasks().list(Map.of("service", id, "_up-to-date", List.of("true"))).stream()
@@ -87,7 +90,7 @@ public final class ServedCluster implements AutoCloseable {
                 && live.stream()
                         .allMatch(task ->
                                 task.running()
-                                        && task.desired().equals("running")
+                                        && task.desired() == TaskState.RUNNING
                                         && current.contains(task.id()));
     }
 

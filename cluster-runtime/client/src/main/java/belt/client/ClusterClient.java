@@ -75,6 +75,18 @@ public final class ClusterClient implements AutoCloseable {
         public boolean manager() {
             return membership.equals("active/manager");
         }
+
+        public boolean worker() {
+            return membership.equals("active/worker");
+        }
+
+        public boolean inactive() {
+            return membership.equals("inactive");
+        }
+
+        public boolean locked() {
+            return membership.equals("locked");
+        }
     }
 
     /// The node's membership, without any further information.
@@ -148,6 +160,10 @@ public final class ClusterClient implements AutoCloseable {
 
     public DiagnosticsClient diagnostics() {
         return new DiagnosticsClient(api);
+    }
+
+    public DocumentClient documents() {
+        return new DocumentClient(api);
     }
 
     public DiskClient disk() {

@@ -4,8 +4,12 @@ import static belt.client.ApiRequests.retried;
 
 import belt.core.BeltException;
 import belt.core.Secret;
+import belt.model.ClusterSpec;
+import belt.model.ExternalCa;
+import belt.model.SigningCa;
+import belt.spec.json.SpecCodec;
 import java.io.IOException;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -58,9 +62,8 @@ public final class ClusterSettingsClient {
         api.delete("/belt/v1/trial");
     }
 
-    /// The cluster's document, without its join tokens.
-    public JsonObject inspect() {
-        return api.getObject("/swarm").remove("JoinTokens");
+    public ClusterSummary inspect() {
+        return ClusterSummary.of(api.getObject("/swarm"));
     }
 
     public SwarmTokens tokens() {
@@ -72,19 +75,30 @@ public final class ClusterSettingsClient {
 
     /// Begins to replace the cluster's CA; if that is in progress, it begins anew.
     ///
-    /// @param given members of `CAConfig` that name the next CA; without any the cluster makes one
-    public void rotateCa(Map<String, Object> given) {
-        String[] count = {"CAConfig", "ForceRotate"};
-        change(spec -> {
-            given.forEach((name, value) -> spec.put(value, "CAConfig", name));
-            return spec.put(spec.number(count) + 1, count);
+    /// @param ca {@link SigningCa#NONE} to let the cluster generate one
+    /// @param signers the servers that sign for a CA without a key
+    public void rotateCa(SigningCa ca, List<ExternalCa> signers) {
+        update(stored -> {
+            JsonObject json =
+                    Specs.update(
+                            SpecCodec.CLUSTER,
+                            stored,
+                            spec ->
+                                    (signers.isEmpty() ? spec : spec.withExternalCas(signers))
+                                            .withForceRotate(spec.forceRotate() + 1));
+            return json.put(ca.certificate(), "CAConfig", "SigningCACert")
+                    .put(ca.key().reveal(), "CAConfig", "SigningCAKey");
         });
     }
 
     /// Changes the cluster's settings like {@link NodeClient#change} changes a node.
-    public void change(UnaryOperator<JsonObject> change) {
+    public void change(UnaryOperator<ClusterSpec> change) {
+        update(stored -> Specs.update(SpecCodec.CLUSTER, stored, change));
+    }
+
+    private void update(UnaryOperator<JsonObject> change) {
         retried(() -> {
-            JsonObject seen = inspect();
+            JsonObject seen = api.getObject("/swarm");
             return api.post(
                     "/swarm/update?version=" + seen.number("Version", "Index"),
                     change.apply(seen.object("Spec")));
@@ -95,12 +109,11 @@ public final class ClusterSettingsClient {
     ///
     /// @param value empty to remove the label
     public void setLabel(String name, String value) {
-        change(spec ->
-                value.isEmpty() ? spec.remove("Labels", name) : spec.put(value, "Labels", name));
+        change(spec -> value.isEmpty() ? spec.withoutLabel(name) : spec.withLabel(name, value));
     }
 
     /// The cluster's root certificate in PEM, byte for byte the text whose digest join tokens contain.
     public String rootPem() {
-        return inspect().text("TLSInfo", "TrustRoot");
+        return inspect().tls().trustRoot();
     }
 }

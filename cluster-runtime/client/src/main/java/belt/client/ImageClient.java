@@ -40,9 +40,10 @@ public final class ImageClient {
     /// The registry's data of an image: its digest and platforms.
     ///
     /// @param login as in {@link ServiceClient#create(JsonObject, Secret)}
-    public JsonObject distribution(String image, Secret login) {
+    public ImageDistribution distribution(String image, Secret login) {
         String path = "/distribution/" + word(image).replace("%2F", "/") + "/json";
-        return api.object(api.send("GET", path, NOTHING, registryAuth(login)).body());
+        return ImageDistribution.of(
+                api.object(api.send("GET", path, NOTHING, registryAuth(login)).body()));
     }
 
     /// The images that the cluster keeps itself.

@@ -4,6 +4,8 @@ import static belt.client.ApiRequests.filters;
 import static belt.client.ApiRequests.retried;
 import static belt.client.ApiRequests.word;
 
+import belt.model.NodeSpec;
+import belt.spec.json.SpecCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -22,27 +24,26 @@ public final class NodeClient {
 
     /// Nodes by the API's filters; `id` and `name` take beginnings.
     public List<NodeSummary> list(Map<String, List<String>> filters) {
-        return NodeSummary.ofCompact(
+        return NodeDecoder.decodeCompact(
                 api.getList("/nodes?compact=2" + filters(filters).replace('?', '&')));
     }
 
     /// @param name id, host name, or id prefix
     public NodeSummary require(String name) {
-        return NodeSummary.of(api.getObject("/nodes/" + word(name)));
-    }
-
-    private void update(NodeSummary seen, JsonObject spec) {
-        api.post("/nodes/" + word(seen.id()) + "/update?version=" + seen.version(), spec);
+        return NodeDecoder.decode(api.getObject("/nodes/" + word(name)));
     }
 
     /// Changes a node: reads its spec, changes it and writes it back, and retries on a version conflict.
     ///
     /// @param name id, host name, or id prefix
     /// @return the node before the change
-    public NodeSummary change(String name, UnaryOperator<JsonObject> change) {
+    public NodeSummary change(String name, UnaryOperator<NodeSpec> change) {
         return retried(() -> {
-            NodeSummary seen = require(name);
-            update(seen, change.apply(seen.spec()));
+            JsonObject stored = api.getObject("/nodes/" + word(name));
+            NodeSummary seen = NodeDecoder.decode(stored);
+            api.post(
+                    "/nodes/" + word(seen.id()) + "/update?version=" + seen.version(),
+                    Specs.update(SpecCodec.NODE, stored.object("Spec"), change));
             return seen;
         });
     }

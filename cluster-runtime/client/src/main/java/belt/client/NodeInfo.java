@@ -52,4 +52,12 @@ public record NodeInfo(
     public boolean member() {
         return !state.isEmpty() && !state.equals("inactive");
     }
+
+    public boolean locked() {
+        return state.equals("locked");
+    }
+
+    public boolean failed() {
+        return state.equals("error");
+    }
 }

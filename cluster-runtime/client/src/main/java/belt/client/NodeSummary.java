@@ -1,79 +1,86 @@
 package belt.client;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
+import belt.model.Availability;
+import belt.model.Membership;
+import belt.model.NodeDescription;
+import belt.model.NodeSpec;
+import belt.model.NodeState;
+import belt.model.NodeStatus;
+import belt.model.Reachability;
+import belt.model.Role;
+import java.time.Instant;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A node of the cluster.
+/// A node of the cluster. Values that only a newer manager knows are read as a paused worker in an unknown state; the `…Text` methods
+/// return what the manager sent.
 ///
-/// @param id its id
 /// @param version of the object, for updates
-/// @param hostname as the node reports it
-/// @param role desired: `manager` or `worker`
-/// @param availability `active`, `pause`, `drain`
-/// @param state observed: `ready`, `down`, `unknown`, `disconnected`
-/// @param address as the managers see it
-/// @param engineVersion empty if unknown
+/// @param description the part that the API reports
 /// @param standing null unless it is a manager
-/// @param document the API's whole object
 public record NodeSummary(
         String id,
         long version,
-        String hostname,
-        String role,
-        String availability,
-        String state,
-        String address,
-        String engineVersion,
+        Instant createdAt,
+        NodeSpec spec,
+        NodeDescription description,
+        NodeStatus status,
+        Membership membership,
         @Nullable Standing standing,
-        JsonObject document) {
-    private static final List<String> SHARED_IN_DESCRIPTION =
-            List.of("Platform", "Resources", "Engine", "TLSInfo");
-
+        Reported reported) {
     /// A manager's status among the managers.
+    public record Standing(boolean leader, Reachability reachability) {}
+
+    /// The values as the manager sent them, for display only.
     ///
-    /// @param reachability `reachable` or `unreachable`
-    public record Standing(boolean leader, String reachability) {}
+    /// @param reachability empty for a worker
+    public record Reported(String role, String availability, String state, String reachability) {}
 
-    /// A node has the members that it lacks from the one before it.
-    static List<NodeSummary> ofCompact(List<JsonObject> nodes) {
-        var whole = new ArrayList<NodeSummary>(nodes.size());
-        JsonObject before = JsonObject.empty();
-        for (JsonObject node : nodes) {
-            JsonObject description = node.object("Description");
-            for (String name : SHARED_IN_DESCRIPTION) {
-                inherit(description, name, before.find("Description", name));
-            }
-            inherit(node, "Spec", before.find("Spec"));
-            before = node.put(description, "Description");
-            whole.add(of(node));
-        }
-        return Collections.unmodifiableList(whole);
+    public String hostname() {
+        return description.hostname();
     }
 
-    private static void inherit(JsonObject heir, String name, @Nullable Object value) {
-        if (value != null) {
-            heir.members().putIfAbsent(name, value);
-        }
+    /// The desired role; {@link #manager} is the current one.
+    public Role role() {
+        return spec.role();
     }
 
-    static NodeSummary of(JsonObject node) {
-        return new NodeSummary(
-                node.text("ID"),
-                node.number("Version", "Index"),
-                node.text("Description", "Hostname"),
-                node.text("Spec", "Role"),
-                node.text("Spec", "Availability"),
-                node.text("Status", "State"),
-                node.text("Status", "Addr"),
-                node.text("Description", "Engine", "EngineVersion"),
-                node.has("ManagerStatus")
-                        ? new Standing(
-                                node.flag("ManagerStatus", "Leader"),
-                                node.text("ManagerStatus", "Reachability"))
-                        : null,
-                node);
+    public Availability availability() {
+        return spec.availability();
+    }
+
+    public Map<String, String> labels() {
+        return spec.labels();
+    }
+
+    public NodeState state() {
+        return status.state();
+    }
+
+    public String roleText() {
+        return reported.role();
+    }
+
+    public String availabilityText() {
+        return reported.availability();
+    }
+
+    public String stateText() {
+        return reported.state();
+    }
+
+    public String reachabilityText() {
+        return reported.reachability();
+    }
+
+    /// As the managers see it.
+    public String address() {
+        return status.address();
+    }
+
+    /// Empty if it has no working engine.
+    public String engineVersion() {
+        return description.engine().version();
     }
 
     public boolean leader() {
@@ -84,52 +91,66 @@ public record NodeSummary(
         return standing != null;
     }
 
+    /// Whether it is a manager that the leader reaches.
+    public boolean reachable() {
+        return standing != null && standing.reachability() == Reachability.REACHABLE;
+    }
+
     public boolean ready() {
-        return state.equals("ready");
+        return state() == NodeState.READY;
     }
 
     /// The leader's reason for that state; may be empty.
     public String message() {
-        return document.text("Status", "Message");
+        return status.message();
     }
 
     /// Whether it joined with a manager's ticket and waits to be accepted.
     public boolean waits() {
-        return document.text("Membership").equals("pending");
+        return membership == Membership.PENDING;
     }
 
     /// The name of its site; empty for the default site.
     public String site() {
-        return document.text("Description", "BeltSite");
+        return description.site();
     }
 
     /// The address at which other sites reach it; empty if it has none.
     public String publicAddress() {
-        return document.text("Description", "BeltPublicAddr");
+        return description.publicAddress();
     }
 
     /// Whether its beltd supports clusters of several sites.
     public boolean knowsSites() {
-        return document.has("Description", "BeltMTU");
+        return description.knowsSites();
     }
 
     /// Whether its beltd serves routes when it leads.
     public boolean knowsRoutes() {
-        return document.flag("Description", "BeltRoutes");
+        return description.knowsHttps();
     }
 
     /// Whether it has an engine, and a beltd that keeps the cluster's own images.
     public boolean keepsImages() {
-        return document.flag("Description", "BeltImages");
-    }
-
-    /// The spec, for changes that are sent back.
-    public JsonObject spec() {
-        return document.object("Spec");
+        return description.features().contains(NodeDescription.IMAGES);
     }
 
     /// Whether the node supports volume identities. Always false while the leader does not.
     public boolean knowsVolumes() {
-        return document.flag("Description", "BeltVolumes");
+        return description.knowsVolumes();
+    }
+
+    /// This manager, known to be unreachable although the leader has not noticed yet.
+    public NodeSummary asUnreachable() {
+        return new NodeSummary(
+                id,
+                version,
+                createdAt,
+                spec,
+                description,
+                status,
+                membership,
+                new Standing(false, Reachability.UNREACHABLE),
+                reported);
     }
 }

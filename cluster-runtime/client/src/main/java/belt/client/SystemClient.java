@@ -14,12 +14,12 @@ public final class SystemClient {
         this.api = api;
     }
 
-    public JsonObject info() {
-        return api.getObject("/info");
-    }
+    /// @param engine empty if the node has none
+    public record Versions(String engine, String kernel) {}
 
-    public JsonObject version() {
-        return api.getObject("/version");
+    public Versions version() {
+        JsonObject json = api.getObject("/version");
+        return new Versions(json.text("Version"), json.text("KernelVersion"));
     }
 
     public NodeInfo node() {

@@ -20,35 +20,32 @@ public final class TaskClient {
 
     /// Tasks by the API's filters: `service`, `node`, `desired-state`, `name`, `id`, `_up-to-date`.
     public List<TaskSummary> list(Map<String, List<String>> filters) {
-        return api.getList("/tasks" + filters(filters)).stream().map(TaskSummary::of).toList();
+        return TaskDecoder.decodeAll(api.getList("/tasks" + filters(filters)));
     }
 
     /// Those of some slots. An older manager returns all.
     public List<TaskSummary> list(
             Map<String, List<String>> filters, long firstSlot, long lastSlot) {
-        return api
-                .getList("/tasks" + filters(filters) + "&slots=" + firstSlot + "-" + lastSlot)
-                .stream()
-                .map(TaskSummary::of)
-                .toList();
+        return TaskDecoder.decodeAll(
+                api.getList("/tasks" + filters(filters) + "&slots=" + firstSlot + "-" + lastSlot));
     }
 
     /// A service's tasks; of a large replicated one the newest in each state.
     public TaskSummary.Sample sample(ServiceSummary service, Map<String, List<String>> filters) {
+        Wire.Reply reply = api.send("GET", samplePath(service, filters), NOTHING);
+        return new TaskSummary.Sample(
+                TaskDecoder.decodeAll(api.list(reply.body())),
+                TaskDecoder.omitted(reply.header("belt-omitted-tasks")));
+    }
+
+    static String samplePath(ServiceSummary service, Map<String, List<String>> filters) {
         var own = new HashMap<>(filters);
         own.put("service", List.of(service.id()));
-        Wire.Reply reply =
-                api.send(
-                        "GET",
-                        "/tasks" + filters(own) + (service.isLarge() ? "&sample=" + SAMPLE : ""),
-                        NOTHING);
-        return TaskSummary.Sample.of(
-                api.list(reply.body()).stream().map(TaskSummary::of).toList(),
-                reply.header("belt-omitted-tasks"));
+        return "/tasks" + filters(own) + (service.isLarge() ? "&sample=" + SAMPLE : "");
     }
 
     /// @param name id, or id prefix
     public TaskSummary require(String name) {
-        return TaskSummary.of(api.getObject("/tasks/" + word(name)));
+        return new TaskDecoder().decode(api.getObject("/tasks/" + word(name)));
     }
 }

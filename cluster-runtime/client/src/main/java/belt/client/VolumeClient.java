@@ -93,33 +93,33 @@ public final class VolumeClient {
     }
 
     /// A volume of this node's engine.
-    public Optional<JsonObject> find(String name) {
-        try {
-            return Optional.of(api.getObject("/volumes/" + word(name)));
-        } catch (BeltException.NotFound _) {
-            return Optional.empty();
-        }
+    public Optional<VolumeSummary> find(String name) {
+        return api.find("/volumes/" + word(name)).map(VolumeSummary::of);
     }
 
     /// Creates a volume at this node's engine, unless it has it.
-    public JsonObject create(String name, Map<String, String> labels) {
-        return api.object(
-                api.post(
-                        "/volumes/create",
-                        JsonObject.empty().put(name, "Name").put(labels, "Labels")));
+    public VolumeSummary create(String name, Map<String, String> labels) {
+        return VolumeSummary.of(
+                api.object(
+                        api.post(
+                                "/volumes/create",
+                                JsonObject.empty().put(name, "Name").put(labels, "Labels"))));
     }
 
     /// The containers of this node that mount a volume, also those that have ended.
-    public List<JsonObject> containersWith(String volume) {
-        return api.getList(
-                "/containers/json" + filters(Map.of("volume", List.of(volume))) + "&all=1");
+    public List<ContainerSummary> containersWith(String volume) {
+        return api
+                .getList("/containers/json" + filters(Map.of("volume", List.of(volume))) + "&all=1")
+                .stream()
+                .map(ContainerSummary::of)
+                .toList();
     }
 
     /// Removes a volume of this node's engine, and the ended containers that keep it in use.
     ///
     /// @throws BeltException.Conflict if one of them runs
     public void remove(String name) {
-        containersWith(name).forEach(each -> api.delete("/containers/" + word(each.text("Id"))));
+        containersWith(name).forEach(each -> api.delete("/containers/" + word(each.id())));
         api.delete("/volumes/" + word(name));
     }
 }

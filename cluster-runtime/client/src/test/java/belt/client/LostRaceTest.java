@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.client.ScriptedNode.Answer;
 import belt.core.BeltException;
+import belt.model.Availability;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,7 +47,7 @@ class LostRaceTest {
     void aChangeIsMadeAgainOnTheNewVersion() throws Exception {
         try (ScriptedNode node = node(2, LOST);
                 ClusterClient client = node.client()) {
-            client.nodes().change("n1", spec -> spec.put("drain", "Availability"));
+            client.nodes().change("n1", spec -> spec.withAvailability(Availability.DRAIN));
             String spec = " {\"Role\":\"worker\",\"Availability\":\"drain\"}";
             assertThat(written(node))
                     .containsExactly(

@@ -3,6 +3,7 @@ package belt.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.ScriptedNode.Answer;
+import belt.model.Availability;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -39,8 +40,8 @@ class NewerManagerTest {
         try (ScriptedNode node = ScriptedNode.start(folder, _ -> Answer.of(200, document));
                 ClusterClient client = node.client()) {
             NodeSummary before =
-                    client.nodes().change("n1", live -> live.put("drain", "Availability"));
-            assertThat(before.state()).isEqualTo("hibernating");
+                    client.nodes().change("n1", live -> live.withAvailability(Availability.DRAIN));
+            assertThat(before.stateText()).isEqualTo("hibernating");
             assertThat(before.ready()).isFalse();
             assertThat(node.requests())
                     .last()

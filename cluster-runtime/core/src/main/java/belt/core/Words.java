@@ -19,4 +19,9 @@ public final class Words {
                 ? word
                 : word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1);
     }
+
+    /// `READY` → `ready`.
+    public static String lower(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
 }

@@ -7,6 +7,7 @@ import belt.daemon.membership.LocalState;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
+import belt.model.Role;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,7 @@ class LeavingTest {
     void aNodeThatLeftIsTheSameOneWhenItReturns() {
         TestNode two = cluster.addWorker();
         String id = two.id();
-        one.api().nodes().change(id, spec -> spec.put("ssd", "Labels", "disk"));
+        one.api().nodes().change(id, spec -> spec.withLabel("disk", "ssd"));
 
         two.api().membership().leave(false);
         assertThat(two.membership().state()).isEqualTo(LocalState.INACTIVE);
@@ -46,7 +47,7 @@ class LeavingTest {
         assertThat(known(one, id).spec().labels()).containsEntry("disk", "ssd");
         assertThat(one.api().nodes().list()).hasSize(2);
 
-        one.api().nodes().change(id, spec -> spec.put("worker", "Role"));
+        one.api().nodes().change(id, spec -> spec.withRole(Role.WORKER));
         Await.until(
                 "it is a worker again", () -> two.api().system().node().role(), "worker"::equals);
         two.api().membership().leave(false);
@@ -74,6 +75,7 @@ class LeavingTest {
     }
 
     private void awaitState(String id, String state) {
-        Await.until("it is " + state, () -> one.api().nodes().require(id).state(), state::equals);
+        Await.until(
+                "it is " + state, () -> one.api().nodes().require(id).stateText(), state::equals);
     }
 }

@@ -14,6 +14,7 @@ import belt.daemon.membership.LocalState;
 import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
+import belt.model.Availability;
 import belt.model.Cluster;
 import belt.model.NodeId;
 import belt.model.Role;
@@ -72,7 +73,7 @@ class RestoreTest {
     @Test
     void aTrialRunsRestoredJobsAndTheAutoscalerOnlyWhenAsked() {
         one.init();
-        one.api().nodes().change(one.id(), spec -> spec.put("pause", "Availability"));
+        one.api().nodes().change(one.id(), spec -> spec.withAvailability(Availability.PAUSE));
         for (String job : List.of("migrate", "report")) {
             one.api().services().create(spec(job, "ReplicatedJob"));
         }

@@ -7,6 +7,7 @@ import belt.daemon.testkit.Await;
 import belt.daemon.testkit.TestCluster;
 import belt.daemon.testkit.TestNode;
 import belt.model.NodeId;
+import belt.model.Role;
 import belt.pki.CertificateRole;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ class RoleChangeTest {
         ClusterNode inside = two.membership();
         assertThat(inside.manager()).isEmpty();
 
-        one.api().nodes().change(two.id(), spec -> spec.put("manager", "Role"));
+        one.api().nodes().change(two.id(), spec -> spec.withRole(Role.MANAGER));
         Await.until(
                 "two is in the Raft group",
                 () -> inside.manager().isPresent() && one.manager().raft().peers().size() == 1);
@@ -35,7 +36,7 @@ class RoleChangeTest {
                                 .isPresent());
         assertThat(inside.identity().get().role()).isEqualTo(CertificateRole.MANAGER);
 
-        one.api().nodes().change(two.id(), spec -> spec.put("worker", "Role"));
+        one.api().nodes().change(two.id(), spec -> spec.withRole(Role.WORKER));
         Await.until(
                 "two has left the Raft group",
                 () -> inside.manager().isEmpty() && one.manager().raft().peers().isEmpty());

@@ -1,6 +1,7 @@
 package belt.model;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,18 @@ public record ClusterSpec(
     public ClusterSpec {
         labels = Map.copyOf(labels);
         externalCas = List.copyOf(externalCas);
+    }
+
+    public ClusterSpec withLabel(String key, String value) {
+        var all = new HashMap<>(labels);
+        all.put(key, value);
+        return withLabels(all);
+    }
+
+    public ClusterSpec withoutLabel(String key) {
+        var all = new HashMap<>(labels);
+        all.remove(key);
+        return withLabels(all);
     }
 
     public ClusterSpec withLabels(Map<String, String> other) {

@@ -16,6 +16,18 @@ public record NodeSpec(
         labels = Map.copyOf(labels);
     }
 
+    public NodeSpec withLabel(String key, String value) {
+        var all = new HashMap<>(labels);
+        all.put(key, value);
+        return withLabels(all);
+    }
+
+    public NodeSpec withoutLabel(String key) {
+        var all = new HashMap<>(labels);
+        all.remove(key);
+        return withLabels(all);
+    }
+
     public NodeSpec withLabels(Map<String, String> other) {
         return new NodeSpec(name, other, role, availability);
     }

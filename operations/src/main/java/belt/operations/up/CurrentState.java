@@ -1,6 +1,7 @@
 package belt.operations.up;
 
 import belt.client.ServiceDocument;
+import belt.model.Availability;
 import belt.provider.Machine;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ public record CurrentState(
             String id,
             boolean manager,
             boolean ready,
-            String availability,
+            Availability availability,
             Map<String, String> labels) {
         public PresentNode {
             labels = Map.copyOf(labels);

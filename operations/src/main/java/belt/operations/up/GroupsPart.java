@@ -44,7 +44,7 @@ public final class GroupsPart {
                                                 .client()
                                                 .cluster()
                                                 .inspect()
-                                                .textMap("Spec", "Labels")));
+                                                .labels()));
         if (rules.service()) {
             var service = new ControllerService(context, rules);
             List<String> lacking = service.lacking(file, now);
@@ -70,15 +70,14 @@ public final class GroupsPart {
         manager.cluster()
                 .change(spec -> {
                     if (rules.groups().isEmpty()) {
-                        return spec.remove("Labels", GroupLabels.RULES)
-                                .remove("Labels", GroupLabels.STATUS)
-                                .remove("Labels", GroupLabels.DECISION);
+                        return spec.withoutLabel(GroupLabels.RULES)
+                                .withoutLabel(GroupLabels.STATUS)
+                                .withoutLabel(GroupLabels.DECISION);
                     }
-                    return spec.put(rules.text(), "Labels", GroupLabels.RULES)
-                            .put(
-                                    GroupStatus.in(spec.textMap("Labels")).forgiven().text(),
-                                    "Labels",
-                                    GroupLabels.STATUS);
+                    return spec.withLabel(GroupLabels.RULES, rules.text())
+                            .withLabel(
+                                    GroupLabels.STATUS,
+                                    GroupStatus.in(spec.labels()).forgiven().text());
                 });
     }
 }

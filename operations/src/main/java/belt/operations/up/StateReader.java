@@ -7,6 +7,7 @@ import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.model.Role;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.machines.machine.MachineOperations;
@@ -121,13 +122,13 @@ public final class StateReader {
                     node.hostname(),
                     new CurrentState.PresentNode(
                             node.id(),
-                            node.role().equals("manager"),
+                            node.role() == Role.MANAGER,
                             node.ready(),
                             node.availability(),
-                            node.spec().textMap("Labels")));
+                            node.labels()));
         }
         answering.stream()
-                .filter(each -> each.membership().equals("inactive"))
+                .filter(each -> each.standing().inactive())
                 .forEach(each -> nodes.remove(each.machine().name()));
         return nodes;
     }

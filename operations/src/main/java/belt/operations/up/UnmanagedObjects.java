@@ -1,6 +1,8 @@
 package belt.operations.up;
 
 import belt.core.NaturalOrder;
+import belt.core.Words;
+import belt.model.Availability;
 import belt.model.group.GroupLabels;
 import belt.model.route.ProxyLabels;
 import belt.operations.up.clusterfile.AppliedNode;
@@ -64,8 +66,8 @@ public final class UnmanagedObjects {
         if (node.manager() != group.manager() && !group.roleGiven() && !applied.manager()) {
             words.add("role " + (node.manager() ? "manager" : "worker"));
         }
-        if (!node.availability().equals("active")) {
-            words.add("availability " + node.availability());
+        if (node.availability() != Availability.ACTIVE) {
+            words.add("availability " + Words.lower(node.availability()));
         }
         var labels = new LinkedHashMap<>(AppliedNode.visible(node.labels()));
         labels.keySet().removeAll(group.labels().keySet());

@@ -1,9 +1,10 @@
 package belt.operations.up;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.client.ServiceDocument;
+import belt.model.NodeSpec;
+import belt.model.Role;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Forecast;
@@ -104,14 +105,14 @@ public record UpRisks(Relocation relocation, Optional<String> quorumLoss) {
                                     name, join.manager(), labels.getOrDefault(name, Map.of()), 0));
         }
         for (NodeSummary node : nodes) {
-            JsonObject spec = node.spec();
+            NodeSpec spec = node.spec();
             if (labels.containsKey(node.hostname())) {
-                spec.put(
-                        AppliedNode.merge(spec.textMap("Labels"), labels.get(node.hostname())),
-                        "Labels");
+                spec =
+                        spec.withLabels(
+                                AppliedNode.merge(spec.labels(), labels.get(node.hostname())));
             }
             if (roles.containsKey(node.id())) {
-                spec.put(roles.get(node.id()) ? "manager" : "worker", "Role");
+                spec = spec.withRole(roles.get(node.id()) ? Role.MANAGER : Role.WORKER);
             }
             if (!spec.equals(node.spec())) {
                 forecast.change(node, spec);

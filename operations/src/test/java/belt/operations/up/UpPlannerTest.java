@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.client.ServiceDocument;
 import belt.client.ServiceField;
 import belt.core.BeltException;
+import belt.model.Availability;
 import belt.operations.up.clusterfile.AppliedNode;
 import belt.operations.up.clusterfile.ClusterFile;
 import belt.operations.up.clusterfile.ClusterFileReader;
@@ -55,7 +56,7 @@ class UpPlannerTest {
                                 "id-" + name,
                                 group.manager(),
                                 true,
-                                "active",
+                                Availability.ACTIVE,
                                 new AppliedNode(group.manager(), group.labels().keySet())
                                         .writtenTo(group.labels())));
             }
@@ -142,7 +143,8 @@ class UpPlannerTest {
         var nodes = new HashMap<>(currentState.nodes());
         nodes.put(
                 "w1",
-                new CurrentState.PresentNode("w1", false, false, "active", Map.of("tier", "web")));
+                new CurrentState.PresentNode(
+                        "w1", false, false, Availability.ACTIVE, Map.of("tier", "web")));
         assertThat(lines(UpPlanner.plan(file, with(currentState, currentState.machines(), nodes))))
                 .containsExactly("~ node     w1  repair: does not answer");
     }
@@ -224,8 +226,8 @@ class UpPlannerTest {
         var machines = new HashMap<>(currentState.machines());
         machines.put("extra", machine("extra", "1gb", MachineState.ACTIVE));
         var nodes = new HashMap<>(currentState.nodes());
-        nodes.put("extra", node("extra", false, "active", Map.of()));
-        nodes.put("w1", node("w1", true, "drain", Map.of("tier", "web", "kept", "yes")));
+        nodes.put("extra", node("extra", false, Availability.ACTIVE, Map.of()));
+        nodes.put("w1", node("w1", true, Availability.DRAIN, Map.of("tier", "web", "kept", "yes")));
         var services = new HashMap<>(currentState.services());
         services.put("mine", new CurrentState.PresentService("x", draft("mine", Map.of()), 1, 1));
         var seen =
@@ -260,7 +262,7 @@ class UpPlannerTest {
                 node(
                         "w1",
                         false,
-                        "active",
+                        Availability.ACTIVE,
                         new AppliedNode(false, Set.of("tier"))
                                 .writtenTo(Map.of("tier", "web", "kept", "yes"))));
         ClusterFile after =
@@ -303,7 +305,7 @@ class UpPlannerTest {
     }
 
     private static CurrentState.PresentNode node(
-            String name, boolean manager, String availability, Map<String, String> labels) {
+            String name, boolean manager, Availability availability, Map<String, String> labels) {
         return new CurrentState.PresentNode("id-" + name, manager, true, availability, labels);
     }
 

@@ -40,13 +40,7 @@ final class Autoscale implements Command {
         }
         ClusterContext context = ClusterContext.of(call.invocation(), call.cluster());
         GroupRules rules =
-                GroupRules.in(
-                        call.apis()
-                                .manager()
-                                .client()
-                                .cluster()
-                                .inspect()
-                                .textMap("Spec", "Labels"));
+                GroupRules.in(call.apis().manager().client().cluster().inspect().labels());
         var controller = new GroupController(context, Progress.NONE);
         return Execution.planned(call, () -> controller.plan().planned())
                 .run(() -> {

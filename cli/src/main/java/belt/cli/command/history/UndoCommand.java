@@ -18,6 +18,7 @@ import belt.operations.diagnosis.history.Undo;
 import belt.operations.diagnosis.history.UndoGuard;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.plan.PlannedChange;
+import belt.spec.json.SpecCodec;
 import java.util.List;
 import java.util.Map;
 
@@ -80,7 +81,12 @@ final class UndoCommand implements Command {
         if (before.text("Role").equals("worker")) {
             Quorum.check(call, client, List.of(node));
         }
-        new RelocationGuard(call, Forecast.of(client).change(node, before).result()).confirm();
+        new RelocationGuard(
+                        call,
+                        Forecast.of(client)
+                                .change(node, SpecCodec.NODE.decode(before.members()))
+                                .result())
+                .confirm();
     }
 
     private static long number(String text) {

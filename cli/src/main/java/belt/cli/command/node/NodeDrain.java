@@ -10,6 +10,7 @@ import belt.cli.output.Result;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.NameRanges;
+import belt.model.Availability;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Forecast;
@@ -104,11 +105,11 @@ final class NodeDrain implements Command {
     }
 
     private static PlannedChange planned(NodeSummary node) {
-        return node.availability().equals("drain")
+        return node.availability() == Availability.DRAIN
                 ? PlannedChange.keep("node", node.hostname(), "is drained")
                 : PlannedChange.update(
                         "node",
                         node.hostname(),
-                        "availability " + node.availability() + " → drain");
+                        "availability " + node.availabilityText() + " → drain");
     }
 }

@@ -8,6 +8,7 @@ import belt.cli.command.service.Inspection;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.Words;
+import belt.operations.access.api.Apis;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,12 +28,10 @@ final class NodeInspect implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        List<NodeSummary> nodes = NodeNames.require(call, call.apis().manager(), call.arguments());
+        Apis.Reached manager = call.apis().manager();
+        List<NodeSummary> nodes = NodeNames.require(call, manager, call.arguments());
         inspection.print(
-                call,
-                "node",
-                nodes.stream().map(NodeSummary::document).toList(),
-                NodeInspect::pretty);
+                call, "node", manager.client().documents().nodes(nodes), NodeInspect::pretty);
         return Exit.DONE;
     }
 

@@ -47,7 +47,7 @@ final class NodeLs implements Command {
                                 .say(
                                         node.hostname()
                                                 + " is "
-                                                + node.state()
+                                                + node.stateText()
                                                 + ": "
                                                 + node.message()));
         InterruptedUpgrades.drained(nodes).forEach(call.out()::say);

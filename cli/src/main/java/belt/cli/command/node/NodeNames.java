@@ -47,7 +47,7 @@ public final class NodeNames {
             List<String> same =
                     client.nodes().list().stream()
                             .filter(node -> node.hostname().equalsIgnoreCase(name))
-                            .map(node -> node.id() + " is " + node.state())
+                            .map(node -> node.id() + " is " + node.stateText())
                             .toList();
             throw same.size() < 2
                     ? e

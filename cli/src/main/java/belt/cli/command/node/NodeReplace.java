@@ -76,7 +76,7 @@ final class NodeReplace implements Command {
                                 .toList();
         moves.forEach(VolumeMove::check);
         var changes = new ArrayList<PlannedChange>();
-        changes.add(PlannedChange.create("node", next.name(), "joins as a " + old.role()));
+        changes.add(PlannedChange.create("node", next.name(), "joins as a " + old.roleText()));
         moves.forEach(move -> changes.add(move.planned()));
         changes.add(PlannedChange.remove("node", old.hostname(), "its tasks move, and it leaves"));
         return Execution.of(call, changes)

@@ -9,6 +9,8 @@ import belt.cli.output.Result;
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.core.Words;
+import belt.model.Role;
 import belt.operations.access.api.Apis;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.machines.machine.ManagerRules;
@@ -45,7 +47,7 @@ final class NodeRole implements Command {
         Apis.Reached manager = apis.manager();
         List<NodeSummary> nodes = NodeNames.require(call, manager, call.arguments());
         for (NodeSummary node : nodes) {
-            if (node.waits() && !node.role().equals(role())) {
+            if (node.waits() && node.role() != role()) {
                 throw new BeltException.Conflict(
                                 JoinProblem.WAITS, node.hostname() + " waits for approval")
                         .withRemedy("belt node accept " + node.hostname());
@@ -55,7 +57,7 @@ final class NodeRole implements Command {
             Quorum.check(call, manager.client(), nodes);
         }
         Forecast forecast = Forecast.of(manager.client());
-        nodes.forEach(node -> forecast.change(node, node.spec().put(role(), "Role")));
+        nodes.forEach(node -> forecast.change(node, node.spec().withRole(role())));
         new RelocationGuard(call, forecast.result()).show();
         return Execution.of(call, nodes, this::planned)
                 .run(() -> {
@@ -65,32 +67,34 @@ final class NodeRole implements Command {
                 });
     }
 
-    private String role() {
-        return up ? "manager" : "worker";
+    private Role role() {
+        return up ? Role.MANAGER : Role.WORKER;
     }
 
     private PlannedChange planned(NodeSummary node) {
-        return node.role().equals(role())
-                ? PlannedChange.keep("node", node.hostname(), "is a " + role())
+        return node.role() == role()
+                ? PlannedChange.keep("node", node.hostname(), "is a " + Words.lower(role()))
                 : PlannedChange.update(
-                        "node", node.hostname(), "role " + node.role() + " → " + role());
+                        "node",
+                        node.hostname(),
+                        "role " + node.roleText() + " → " + Words.lower(role()));
     }
 
     private void change(Call call, ClusterClient client, NodeSummary node)
             throws InterruptedException {
         String name = node.hostname();
-        if (node.role().equals(role())) {
+        if (node.role() == role()) {
             call.out()
                     .result(
                             Result.of("node", name, "unchanged"),
-                            "Node " + name + " is already a " + role() + ".");
+                            "Node " + name + " is already a " + Words.lower(role()) + ".");
             return;
         }
         var rules = new ManagerRules(ClusterContext.of(call.invocation(), call.cluster()));
         if (up) {
             rules.add(name, client);
         }
-        client.nodes().change(node.id(), spec -> spec.put(role(), "Role"));
+        client.nodes().change(node.id(), spec -> spec.withRole(role()));
         if (up) {
             call.out()
                     .result(

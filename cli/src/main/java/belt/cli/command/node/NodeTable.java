@@ -8,6 +8,7 @@ import belt.core.Words;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 /// Nodes as docker 28 shows them.
 public final class NodeTable {
@@ -20,7 +21,7 @@ public final class NodeTable {
                 .column("HOSTNAME", NodeSummary::hostname)
                 .column("STATUS", NodeTable::status)
                 .tinted(node -> node.ready() ? Tint.GOOD : Tint.BAD)
-                .column("AVAILABILITY", node -> Words.capital(node.availability()))
+                .column("AVAILABILITY", node -> Words.capital(node.availabilityText()))
                 .column("MANAGER STATUS", NodeTable::standing)
                 .column("ENGINE VERSION", NodeSummary::engineVersion)
                 .wide("REASON", NodeSummary::message)
@@ -30,36 +31,36 @@ public final class NodeTable {
                 .field("Self", node -> node.id().equals(self))
                 .field("Hostname", NodeSummary::hostname)
                 .field("Status", NodeTable::status)
-                .field("Availability", node -> Words.capital(node.availability()))
+                .field("Availability", node -> Words.capital(node.availabilityText()))
                 .field("ManagerStatus", NodeTable::standing)
                 .field("EngineVersion", NodeSummary::engineVersion)
                 .field("TLSStatus", _ -> "Ready");
     }
 
     private static String status(NodeSummary node) {
-        return node.waits() ? "Pending" : Words.capital(node.state());
+        return node.waits() ? "Pending" : Words.capital(node.stateText());
     }
 
     private static String standing(NodeSummary node) {
         return node.standing() == null
                 ? ""
-                : node.leader() ? "Leader" : Words.capital(node.standing().reachability());
+                : node.leader() ? "Leader" : Words.capital(node.reachabilityText());
     }
 
     private static Map<String, Object> data(NodeSummary node) {
         var data = new LinkedHashMap<String, Object>();
         data.put("id", node.id());
         data.put("hostname", node.hostname());
-        data.put("role", node.role());
-        data.put("availability", node.availability());
-        data.put("state", node.state());
+        data.put("role", node.roleText());
+        data.put("availability", node.availabilityText());
+        data.put("state", node.stateText());
         data.put("message", node.message());
         data.put("membership", node.waits() ? "pending" : "accepted");
         data.put("address", node.address());
         data.put("leader", node.leader());
-        data.put("managerStatus", node.standing() == null ? "" : node.standing().reachability());
+        data.put("managerStatus", node.reachabilityText());
         data.put("engineVersion", node.engineVersion());
-        data.put("labels", node.document().textMap("Spec", "Labels"));
+        data.put("labels", new TreeMap<>(node.labels()));
         return data;
     }
 }

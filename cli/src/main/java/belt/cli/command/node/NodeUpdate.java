@@ -10,30 +10,23 @@ import belt.cli.command.Spec;
 import belt.cli.command.service.KeyValues;
 import belt.cli.output.Result;
 import belt.cli.problem.CliProblem;
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.Availability;
+import belt.model.NodeSpec;
+import belt.model.Role;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.relocation.Forecast;
 import belt.operations.machines.machine.ManagerRules;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.plan.PlannedChange;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /// `belt node update`.
 final class NodeUpdate implements Command {
-    private enum Availability {
-        ACTIVE,
-        PAUSE,
-        DRAIN
-    }
-
-    private enum Role {
-        WORKER,
-        MANAGER
-    }
 
     private final Opt<Availability> availability =
             Opt.of("--availability", "WORD", text -> Globals.choice(Availability.values(), text))
@@ -106,12 +99,12 @@ final class NodeUpdate implements Command {
                 });
     }
 
-    private JsonObject changed(Call call, JsonObject spec) {
-        call.find(availability).ifPresent(word -> spec.put(Globals.word(word), "Availability"));
-        call.find(role).ifPresent(word -> spec.put(Globals.word(word), "Role"));
-        Map<String, String> labels = spec.textMap("Labels");
+    private NodeSpec changed(Call call, NodeSpec spec) {
+        Map<String, String> labels = new HashMap<>(spec.labels());
         call.get(rm).forEach(labels::remove);
         labels.putAll(KeyValues.of(call.get(add)));
-        return spec.put(labels, "Labels");
+        return spec.withLabels(labels)
+                .withRole(call.find(role).orElse(spec.role()))
+                .withAvailability(call.find(availability).orElse(spec.availability()));
     }
 }

@@ -10,6 +10,7 @@ import belt.client.LogClient;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
+import belt.model.TaskState;
 import belt.operations.applications.service.TaskName;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.state.StateProblem;
@@ -96,7 +97,7 @@ final class Logs implements Command {
                 .flatMap(slot ->
                         client.services().find(slot.service()).stream()
                                 .flatMap(service -> slot.tasks(client, service).stream()))
-                .filter(task -> !task.nodeId().isEmpty() && !task.desired().equals("ready"))
+                .filter(task -> !task.nodeId().isEmpty() && task.desired() != TaskState.READY)
                 .max(Comparator.comparing(TaskSummary::createdAt));
     }
 }

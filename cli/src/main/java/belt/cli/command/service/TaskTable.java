@@ -8,12 +8,12 @@ import belt.cli.output.Pages;
 import belt.cli.output.View;
 import belt.cli.term.Tint;
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.NaturalOrder;
 import belt.core.Words;
+import belt.model.PortConfig;
 import belt.operations.access.api.NodeIndex;
 import java.time.Duration;
 import java.time.Instant;
@@ -184,7 +184,7 @@ public final class TaskTable {
                 .column("NAME", Row::shown)
                 .droppable("IMAGE", 1, row -> image(row.task()))
                 .column("NODE", Row::node)
-                .column("DESIRED STATE", row -> Words.capital(row.task().desired()))
+                .column("DESIRED STATE", row -> Words.capital(row.task().desiredText()))
                 .column("CURRENT STATE", row -> current(row.task(), now))
                 .tinted(row -> tint(row.task()))
                 .column("ERROR", row -> error(row.task()))
@@ -194,7 +194,7 @@ public final class TaskTable {
                 .field("Name", Row::name)
                 .field("Image", row -> image(row.task()))
                 .field("Node", Row::node)
-                .field("DesiredState", row -> Words.capital(row.task().desired()))
+                .field("DesiredState", row -> Words.capital(row.task().desiredText()))
                 .field("CurrentState", row -> current(row.task(), now))
                 .field("Error", row -> error(row.task()))
                 .field("Ports", row -> ports(row.task()));
@@ -209,44 +209,37 @@ public final class TaskTable {
             int digest = task.image().indexOf("@sha256:");
             return digest < 0 ? task.image() : task.image().substring(0, digest);
         }
-        List<String> command = task.document().texts("Spec", "ContainerSpec", "Command");
+        List<String> command = task.spec().container().command();
         return command.isEmpty() ? "" : command.getFirst();
     }
 
     private static String current(TaskSummary task, Instant now) {
-        Duration since = Duration.between(task.state().since(), now);
-        return Words.capital(task.state().word())
+        Duration since = Duration.between(task.status().at(), now);
+        return Words.capital(task.stateText())
                 + " "
                 + Ago.text(since).toLowerCase(Locale.ROOT)
                 + " ago";
     }
 
     private static String error(TaskSummary task) {
-        return task.state().error().isEmpty() ? "" : "\"" + task.state().error() + "\"";
+        return task.status().error().isEmpty() ? "" : "\"" + task.status().error() + "\"";
     }
 
     private static Tint tint(TaskSummary task) {
-        return switch (task.state().word()) {
-            case "running", "complete" -> Tint.GOOD;
-            case "failed", "rejected", "orphaned" -> Tint.BAD;
-            case "shutdown", "remove" -> Tint.DIM;
+        return switch (task.state()) {
+            case RUNNING, COMPLETE -> Tint.GOOD;
+            case FAILED, REJECTED, ORPHANED -> Tint.BAD;
+            case SHUTDOWN, REMOVE -> Tint.DIM;
             default -> Tint.NOTICE;
         };
     }
 
     private static String ports(TaskSummary task) {
-        return task.document().objects("Status", "PortStatus", "Ports").stream()
-                .map(TaskTable::port)
-                .collect(Collectors.joining(","));
+        return task.status().ports().stream().map(TaskTable::port).collect(Collectors.joining(","));
     }
 
-    private static String port(JsonObject port) {
-        return "*:"
-                + port.number("PublishedPort")
-                + "->"
-                + port.number("TargetPort")
-                + "/"
-                + port.text("Protocol");
+    private static String port(PortConfig port) {
+        return "*:" + port.published() + "->" + port.target() + "/" + Words.lower(port.protocol());
     }
 
     private static Map<String, Object> data(Row row) {
@@ -258,11 +251,11 @@ public final class TaskTable {
         data.put("image", image(task));
         data.put("node", row.node());
         data.put("nodeId", task.nodeId());
-        data.put("desiredState", task.desired());
-        data.put("state", task.state().word());
-        data.put("since", task.state().since().toString());
-        data.put("message", task.state().message());
-        data.put("error", task.state().error());
+        data.put("desiredState", task.desiredText());
+        data.put("state", task.stateText());
+        data.put("since", task.status().at().toString());
+        data.put("message", task.status().message());
+        data.put("error", task.status().error());
         return data;
     }
 }

@@ -16,7 +16,6 @@ import belt.operations.access.api.Apis;
 import belt.operations.membership.join.CaRotation;
 import belt.operations.workspace.plan.PlannedChange;
 import java.util.List;
-import java.util.Map;
 
 /// `belt swarm ca`: the root certificate of the nodes' CA, and its replacement.
 final class Ca implements Command {
@@ -47,8 +46,8 @@ final class Ca implements Command {
 
     @Override
     public int run(Call call) throws InterruptedException {
-        Map<String, Object> given = own.read(call);
-        if (!given.isEmpty() && !call.has(rotate)) {
+        CaOptions.Choice given = own.read(call);
+        if (!given.ca().certificate().isEmpty() && !call.has(rotate)) {
             throw new BeltException.InvalidInput(
                     CliProblem.BAD_ARGUMENTS, "--ca-cert needs --rotate");
         }
@@ -69,7 +68,7 @@ final class Ca implements Command {
                                                         + manager.nodes().list().size()
                                                         + " nodes, new join tokens")))
                 .run(() -> {
-                    manager.cluster().rotateCa(given);
+                    manager.cluster().rotateCa(given.ca(), given.signers());
                     if (call.has(detach)) {
                         call.out().answer(Result.of("ca", call.cluster().name(), "rotating"));
                     } else {

@@ -3,21 +3,26 @@ package belt.cli.command.swarm;
 import belt.cli.command.Call;
 import belt.cli.command.Opt;
 import belt.cli.problem.CliProblem;
+import belt.client.ClientProblem;
 import belt.core.BeltException;
 import belt.core.FileFailure;
+import belt.core.Secret;
 import belt.core.TextFile;
+import belt.model.ExternalCa;
+import belt.model.SigningCa;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.pki.CaFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /// The options of `docker swarm ca` that name a CA of the operator's own.
 final class CaOptions {
+    record Choice(SigningCa ca, List<ExternalCa> signers) {}
+
     private final Opt<String> certificate =
             Opt.text("--ca-cert", "FILE").help("the root of a CA of your own, in PEM");
     private final Opt<String> key =
@@ -30,15 +35,15 @@ final class CaOptions {
         return new Opt<?>[] {certificate, key, servers};
     }
 
-    /// Members of `CAConfig`; none if no CA is given.
+    /// {@link SigningCa#NONE} if no CA is given.
     ///
     /// @throws BeltException.InvalidInput if the options do not go together, or a file cannot be read
-    Map<String, Object> read(Call call) {
+    Choice read(Call call) {
         Optional<String> root = call.find(certificate);
         Optional<String> own = call.find(key);
         List<String> external = call.get(servers);
         if (root.isEmpty() && own.isEmpty() && external.isEmpty()) {
-            return Map.of();
+            return new Choice(SigningCa.NONE, List.of());
         }
         if (root.isEmpty() || own.isEmpty() == external.isEmpty()) {
             throw new BeltException.InvalidInput(
@@ -46,16 +51,12 @@ final class CaOptions {
                     "a CA of your own needs --ca-cert, and either --ca-key or --external-ca");
         }
         String pem = CaFiles.root(text(call, root.get()));
-        return own.isPresent()
-                ? Map.of("SigningCACert", pem, "SigningCAKey", text(call, own.get()))
-                : Map.of(
-                        "SigningCACert",
-                        pem,
-                        "ExternalCAs",
-                        external.stream().map(CaOptions::server).toList());
+        return new Choice(
+                new SigningCa(pem, Secret.of(own.map(file -> text(call, file)).orElse(""))),
+                external.stream().map(CaOptions::server).toList());
     }
 
-    private static Map<String, Object> server(String text) {
+    private static ExternalCa server(String text) {
         var options = new LinkedHashMap<String, String>();
         for (String part : text.split(",")) {
             String[] pair =
@@ -68,7 +69,12 @@ final class CaOptions {
                     RequestProblem.BAD_VALUE, "--external-ca '" + text + "' has no url=https://…");
         }
         String protocol = Objects.requireNonNullElse(options.remove("protocol"), "cfssl");
-        return Map.of("Protocol", protocol, "URL", url, "Options", options);
+        if (!protocol.isEmpty() && !protocol.equalsIgnoreCase("cfssl")) {
+            throw new BeltException.InvalidInput(
+                    ClientProblem.REFUSED,
+                    "invalid protocol: \"" + protocol + "\"; external CAs speak cfssl");
+        }
+        return new ExternalCa(url, options, "");
     }
 
     private static String text(Call call, String file) {

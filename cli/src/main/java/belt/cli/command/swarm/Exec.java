@@ -14,6 +14,7 @@ import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.ShellWords;
+import belt.model.TaskState;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.NodeSelection;
 import belt.operations.access.api.SwarmProblem;
@@ -166,7 +167,7 @@ final class Exec implements Command {
             Call call, ClusterState cluster, Apis apis, ClusterClient client, TaskSummary task)
             throws InterruptedException {
         Machine machine = machine(cluster, client.nodes().require(task.nodeId()));
-        String container = task.document().text("Status", "ContainerStatus", "ContainerID");
+        String container = task.containerId();
         if (container.isEmpty() || task.image().isEmpty()) {
             throw new BeltException.Refused(
                             SwarmProblem.NO_CONTAINER,
@@ -264,7 +265,7 @@ final class Exec implements Command {
                 // The replaced task of a lost node is still listed as running.
                 .min(
                         Comparator.comparing(
-                                        (TaskSummary task) -> task.desired().equals("shutdown"))
+                                        (TaskSummary task) -> task.desired() == TaskState.SHUTDOWN)
                                 .thenComparingLong(TaskSummary::slot))
                 .or(() -> {
                     throw new BeltException.NotFound(

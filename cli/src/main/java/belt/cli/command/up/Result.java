@@ -57,8 +57,8 @@ record Result(
         var data = new LinkedHashMap<String, Object>();
         data.put("id", node.id());
         data.put("hostname", node.hostname());
-        data.put("role", node.role());
-        data.put("state", node.state());
+        data.put("role", node.roleText());
+        data.put("state", node.stateText());
         data.put("address", node.address());
         return data;
     }

@@ -11,6 +11,7 @@ import belt.cli.command.op.RecordedOperation;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Words;
+import belt.model.Availability;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Managers;
 import belt.operations.access.api.NodeSelection;
@@ -251,7 +252,7 @@ final class Upgrade implements Command {
 
     private static List<String> drained(List<NodeSummary> nodes, List<Machine> among) {
         return nodes.stream()
-                .filter(node -> node.availability().equals("drain"))
+                .filter(node -> node.availability() == Availability.DRAIN)
                 .map(NodeSummary::hostname)
                 .filter(name -> among.stream().anyMatch(machine -> machine.name().equals(name)))
                 .toList();

@@ -137,11 +137,7 @@ class ImageTransferTest {
             awaitCopies(cluster, 3);
             first.kill();
             TestNode late = cluster.addWorker();
-            assertThat(
-                            late.api()
-                                    .images()
-                                    .distribution(image.name(), Secret.of(""))
-                                    .text("Descriptor", "digest"))
+            assertThat(late.api().images().distribution(image.name(), Secret.of("")).digest())
                     .isEqualTo(image.digest());
             MadeImage.fetch(late, image);
             assertHasIt(cluster, late.name());

@@ -12,6 +12,9 @@ import belt.daemon.api.DaemonControl;
 import belt.daemon.config.Timers;
 import belt.http.server.ApiHandler;
 import belt.http.swarm.node.ClusterControl;
+import belt.model.Reachability;
+import belt.model.Role;
+import belt.model.TaskState;
 import belt.pki.OperatorCa;
 import belt.raft.RaftSettings;
 import belt.store.Store;
@@ -346,7 +349,7 @@ public final class TestCluster implements AutoCloseable {
             for (NodeSummary each : listed) {
                 if (each.id().equals(own.id())
                         && !(isSettled(each)
-                                && each.role().equals(own.role())
+                                && each.roleText().equals(own.role())
                                 && node.hasSession())) {
                     unready.add(
                             "%s (%s): %s %s %s"
@@ -365,8 +368,8 @@ public final class TestCluster implements AutoCloseable {
     private static boolean isSettled(NodeSummary node) {
         NodeSummary.Standing standing = node.standing();
         return node.ready()
-                && (node.role().equals("manager")
-                        ? standing != null && standing.reachability().equals("reachable")
+                && (node.role() == Role.MANAGER
+                        ? standing != null && standing.reachability() == Reachability.REACHABLE
                         : standing == null);
     }
 
@@ -374,7 +377,7 @@ public final class TestCluster implements AutoCloseable {
     public void awaitState(TestNode node, String state) {
         Await.until(
                 node + " is " + state,
-                () -> api().nodes().require(node.id()).state(),
+                () -> api().nodes().require(node.id()).stateText(),
                 state::equals);
     }
 
@@ -391,7 +394,7 @@ public final class TestCluster implements AutoCloseable {
                                 && live.stream()
                                         .allMatch(task ->
                                                 task.running()
-                                                        && task.desired().equals("running")));
+                                                        && task.desired() == TaskState.RUNNING));
     }
 
     private List<TaskSummary> liveTasks(String service) {
@@ -399,7 +402,7 @@ public final class TestCluster implements AutoCloseable {
                 nodes.stream().filter(node -> !node.isRunning()).map(TestNode::id).toList();
         return api().tasks().list(Map.of("service", List.of(service))).stream()
                 .filter(task ->
-                        List.of("ready", "running").contains(task.desired())
+                        List.of(TaskState.READY, TaskState.RUNNING).contains(task.desired())
                                 || (task.running() && !silent.contains(task.nodeId())))
                 .sorted(Comparator.comparingLong(TaskSummary::slot).thenComparing(TaskSummary::id))
                 .toList();

@@ -32,7 +32,7 @@ class TestClusterTest {
     private static void awaitError(TestCluster cluster, String service, String error) {
         Await.until(
                 "a task has ended with " + error,
-                () -> tasks(cluster, service).stream().map(task -> task.state().error()).toList(),
+                () -> tasks(cluster, service).stream().map(task -> task.status().error()).toList(),
                 errors -> errors.contains(error));
     }
 
@@ -40,7 +40,7 @@ class TestClusterTest {
     void aServiceOutlivesTheLeadersMachine() {
         try (var cluster = TestCluster.start(3, 2)) {
             assertThat(cluster.node("node2").api().nodes().list())
-                    .extracting(NodeSummary::hostname, NodeSummary::manager, NodeSummary::state)
+                    .extracting(NodeSummary::hostname, NodeSummary::manager, NodeSummary::stateText)
                     .containsExactlyInAnyOrder(
                             tuple("node1", true, "ready"),
                             tuple("node2", true, "ready"),
@@ -110,7 +110,7 @@ class TestClusterTest {
             crash.lift();
             Await.until(
                     "it is starting",
-                    () -> cluster.api().tasks().require(held.id().value()).state().word(),
+                    () -> cluster.api().tasks().require(held.id().value()).stateText(),
                     "starting"::equals);
             assertThat(held.isRunning()).isFalse();
 

@@ -72,8 +72,6 @@ public final class Apis implements Connections.Kept {
         }
     }
 
-    private static final String WORKER = "active/worker";
-
     private static final Duration HEAD_START = Duration.ofSeconds(1);
     private static final int KNOCK_MILLIS = 1000;
     private static final int MAX_PARALLEL = 16;
@@ -314,7 +312,7 @@ public final class Apis implements Connections.Kept {
         if (first.manager()) {
             return first;
         }
-        if (first.membership().equals(WORKER)) {
+        if (first.standing().worker()) {
             Optional<Reached> manager =
                     new Search().run(everybody(), Duration.ZERO).filter(Reached::manager);
             if (manager.isPresent()) {
@@ -332,11 +330,11 @@ public final class Apis implements Connections.Kept {
                         .withDetail(detail);
         String name = first.machine().name();
         throw problem.withRemedy(
-                switch (first.membership()) {
-                    case "inactive" -> "belt init " + name;
-                    case "locked" -> "belt --host " + name + " docker swarm unlock";
-                    default -> "belt ls";
-                });
+                first.standing().inactive()
+                        ? "belt init " + name
+                        : first.standing().locked()
+                                ? "belt --host " + name + " docker swarm unlock"
+                                : "belt ls");
     }
 
     /// Makes a change that may be made twice, and repeats it if the managers elect a leader meanwhile. The first attempt is made

@@ -78,7 +78,7 @@ public record Endpoint(Invocation invocation, ClusterState cluster, Machine mach
     /// The same, with certificates that were read already.
     public String version(Credentials credentials, Duration timeout) {
         try (var client = ClusterClient.of(credentials, Apis.address(machine), port(), timeout)) {
-            return client.system().version().text("Version");
+            return client.system().version().engine();
         }
     }
 }

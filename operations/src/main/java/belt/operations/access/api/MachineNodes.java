@@ -17,8 +17,7 @@ public final class MachineNodes {
     /// By the machines' names. Of namesakes it is the one that is ready, else the one that joined last.
     public static Map<String, NodeSummary> of(List<NodeSummary> nodes) {
         Comparator<NodeSummary> current =
-                Comparator.comparing(NodeSummary::ready)
-                        .thenComparing(node -> node.document().text("CreatedAt"));
+                Comparator.comparing(NodeSummary::ready).thenComparing(NodeSummary::createdAt);
         return nodes.stream()
                 .collect(
                         Collectors.toMap(

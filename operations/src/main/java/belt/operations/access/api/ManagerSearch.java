@@ -91,23 +91,9 @@ record ManagerSearch(Invocation invocation, ClusterState cluster) {
                 listed.stream()
                         .map(node ->
                                 node.manager() && !node.leader() && silent.contains(node.hostname())
-                                        ? unreachable(node)
+                                        ? node.asUnreachable()
                                         : node)
                         .toList());
-    }
-
-    private static NodeSummary unreachable(NodeSummary node) {
-        return new NodeSummary(
-                node.id(),
-                node.version(),
-                node.hostname(),
-                node.role(),
-                node.availability(),
-                node.state(),
-                node.address(),
-                node.engineVersion(),
-                new NodeSummary.Standing(false, "unreachable"),
-                node.document());
     }
 
     private Managers unknown(List<Machine> nodes, List<Apis.Reached> answering) {
@@ -117,12 +103,12 @@ record ManagerSearch(Invocation invocation, ClusterState cluster) {
         var workers = new HashSet<String>();
         for (Apis.Reached each : answering) {
             String name = each.machine().name();
-            if (each.membership().equals("inactive")) {
+            if (each.standing().inactive()) {
                 members.remove(name);
             } else {
                 members.add(name);
             }
-            if (each.membership().equals("active/worker")) {
+            if (each.standing().worker()) {
                 workers.add(name);
             }
         }

@@ -160,7 +160,7 @@ public record Managers(
         if (left.isEmpty()) {
             return Optional.of("no manager is left, and the cluster's data goes with the last one");
         }
-        long answering = left.stream().filter(Managers::answers).count();
+        long answering = left.stream().filter(NodeSummary::reachable).count();
         return answering * 2 > left.size()
                 ? Optional.empty()
                 : Optional.of(
@@ -204,7 +204,7 @@ public record Managers(
     /// The managers that do not answer the others.
     public List<String> silent() {
         return all().stream()
-                .filter(node -> !answers(node))
+                .filter(node -> !node.reachable())
                 .map(NodeSummary::hostname)
                 .sorted(NaturalOrder.INSTANCE)
                 .toList();
@@ -224,7 +224,7 @@ public record Managers(
 
     private long answeringWithout(Set<String> machines) {
         return all().stream()
-                .filter(Managers::answers)
+                .filter(NodeSummary::reachable)
                 .filter(node -> !machines.contains(node.hostname()))
                 .count();
     }
@@ -235,10 +235,5 @@ public record Managers(
 
     private Optional<NodeSummary> manager(String machine) {
         return MachineNodes.find(all(), machine);
-    }
-
-    private static boolean answers(NodeSummary node) {
-        NodeSummary.Standing standing = node.standing();
-        return standing != null && standing.reachability().equals("reachable");
     }
 }

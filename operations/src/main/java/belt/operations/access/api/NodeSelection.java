@@ -2,6 +2,7 @@ package belt.operations.access.api;
 
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.NodeState;
 import belt.operations.machines.machine.MachineOperations;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.Nodes;
@@ -139,10 +140,10 @@ public final class NodeSelection {
         for (NodeSummary node : nodes) {
             Set<String> own = groups.computeIfAbsent(node.hostname(), _ -> new HashSet<>());
             own.add(node.manager() ? "managers" : "workers");
-            if (node.state().equals("down")) {
+            if (node.state() == NodeState.DOWN) {
                 own.add("down");
             }
-            labels.put(node.hostname(), node.spec().textMap("Labels"));
+            labels.put(node.hostname(), node.labels());
         }
         return new NodeFacts(groups, labels);
     }

@@ -1,7 +1,7 @@
 package belt.operations.access.api;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
+import belt.client.SystemClient;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.operations.workspace.cluster.ClusterContext;
@@ -46,8 +46,7 @@ public record NodeVersions(
 
     private static NodeVersions read(String node, ClusterClient client) {
         String beltd = client.ping().version();
-        JsonObject engine = client.system().version();
-        return new NodeVersions(
-                node, beltd, engine.text("Version"), engine.text("KernelVersion"), "");
+        SystemClient.Versions versions = client.system().version();
+        return new NodeVersions(node, beltd, versions.engine(), versions.kernel(), "");
     }
 }

@@ -120,7 +120,7 @@ final class ManagerFinder implements Connections.Kept {
         Optional<Apis.Reached> best = apis.findBest(all.subList(0, some), patience);
         // a worker that answers proves that there is a cluster, whose managers may be any
         boolean unknown =
-                best.filter(each -> each.membership().equals("active/worker")).isPresent()
+                best.filter(each -> each.standing().worker()).isPresent()
                         && all.stream().noneMatch(each -> known.contains(each.name()));
         return unknown && some < all.size()
                 ? apis.findBest(all.subList(some, all.size()), patience)

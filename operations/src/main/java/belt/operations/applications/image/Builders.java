@@ -3,6 +3,7 @@ package belt.operations.applications.image;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
+import belt.model.Availability;
 import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.workspace.invocation.Risks;
 import java.util.Comparator;
@@ -27,7 +28,7 @@ public record Builders(List<NodeSummary> nodes) {
     }
 
     private static String architecture(NodeSummary node) {
-        return architecture(node.document().text("Description", "Platform", "Architecture"));
+        return architecture(node.description().platform().architecture());
     }
 
     /// The nodes that could get a container or lead, and know nothing of the cluster's own images.
@@ -35,7 +36,7 @@ public record Builders(List<NodeSummary> nodes) {
         return nodes.stream()
                 .filter(node ->
                         node.ready() && !node.keepsImages() && !node.engineVersion().isEmpty())
-                .filter(node -> node.manager() || node.availability().equals("active"))
+                .filter(node -> node.manager() || node.availability() == Availability.ACTIVE)
                 .map(NodeSummary::hostname)
                 .toList();
     }
@@ -84,7 +85,7 @@ public record Builders(List<NodeSummary> nodes) {
                                 && architecture(node).equals(architecture))
                 .sorted(
                         Comparator.comparing((NodeSummary node) ->
-                                        !node.spec().text("Labels", LABEL).equals("true"))
+                                        !node.labels().getOrDefault(LABEL, "").equals("true"))
                                 .thenComparing(node -> !node.manager())
                                 .thenComparing(NodeSummary::hostname, NaturalOrder.INSTANCE))
                 .toList();

@@ -19,7 +19,7 @@ public record PushAddress(ClusterClient manager) {
     private static final String SECRET = "belt-influx-";
 
     private String label() {
-        return manager.cluster().inspect().text("Spec", "Labels", LABEL);
+        return manager.cluster().inspect().labels().getOrDefault(LABEL, "");
     }
 
     /// Without its password; empty if nothing is sent.

@@ -4,6 +4,7 @@ import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.NodeSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.applications.relocation.Forecast;
@@ -15,6 +16,7 @@ import belt.operations.applications.stack.StackSpec;
 import belt.operations.workspace.file.Compose;
 import belt.operations.workspace.invocation.Invocation;
 import belt.operations.workspace.plan.PlannedChange;
+import belt.spec.json.SpecCodec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,12 +66,13 @@ public record ObjectPlan(
         return new ObjectPlan(stack, nodes, changes);
     }
 
-    private static JsonObject over(JsonObject spec, JsonObject wanted) {
-        Map<String, String> labels = new LinkedHashMap<>(spec.textMap("Labels"));
+    private static NodeSpec over(NodeSpec spec, JsonObject wanted) {
+        Map<String, String> labels = new LinkedHashMap<>(spec.labels());
         labels.putAll(wanted.textMap("Labels"));
-        JsonObject changed = JsonObject.of(spec.members()).put(labels, "Labels");
-        String availability = wanted.text("Availability");
-        return availability.isEmpty() ? changed : changed.put(availability, "Availability");
+        NodeSpec changed = spec.withLabels(labels);
+        return wanted.text("Availability").isEmpty()
+                ? changed
+                : changed.withAvailability(SpecCodec.NODE.decode(wanted.members()).availability());
     }
 
     /// What new constraints, labels and availabilities do to tasks and their data.

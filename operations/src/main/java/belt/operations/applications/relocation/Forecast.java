@@ -8,8 +8,12 @@ import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.NaturalOrder;
+import belt.model.Availability;
+import belt.model.NodeSpec;
+import belt.model.NodeState;
 import belt.model.NodeVolumes;
 import belt.model.VolumeIdentity;
+import belt.spec.json.SpecCodec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -76,7 +80,7 @@ public final class Forecast {
         for (NodeSummary node : client.nodes().list()) {
             nodes.put(node.id(), PlannedNode.of(node));
             // after an election nodes are unknown until their next heartbeat
-            if (!node.state().equals("down") && node.availability().equals("active")) {
+            if (node.state() != NodeState.DOWN && node.availability() == Availability.ACTIVE) {
                 active.add(node.id());
             }
             if (!node.ready()) {
@@ -106,16 +110,17 @@ public final class Forecast {
     ///
     /// @param availability what a node has when it is back
     public Forecast inTurn(
-            List<List<NodeSummary>> groups, Function<NodeSummary, String> availability) {
+            List<List<NodeSummary>> groups, Function<NodeSummary, Availability> availability) {
         tasks.read("node", groups.stream().flatMap(List::stream).map(NodeSummary::id).toList());
         for (List<NodeSummary> group : groups) {
             group.stream()
-                    .filter(node -> availability.apply(node).equals("active"))
+                    .filter(node -> availability.apply(node) == Availability.ACTIVE)
                     .forEach(node -> temporary.add(node.id()));
             drain(group).settle();
             for (NodeSummary node : group) {
                 scheduling.alter(node.id());
-                if (availability.apply(node).equals("active") && nodes.containsKey(node.id())) {
+                if (availability.apply(node) == Availability.ACTIVE
+                        && nodes.containsKey(node.id())) {
                     active.add(node.id());
                 }
             }
@@ -154,16 +159,16 @@ public final class Forecast {
     }
 
     /// A node gets another spec.
-    public Forecast change(NodeSummary node, JsonObject spec) {
+    public Forecast change(NodeSummary node, NodeSpec spec) {
         nodes.put(node.id(), PlannedNode.of(node, spec));
         scheduling.alter(node.id());
-        if (spec.text("Availability").equals("active") && !node.state().equals("down")) {
+        if (spec.availability() == Availability.ACTIVE && node.state() != NodeState.DOWN) {
             active.add(node.id());
             changed.add(node.id());
         } else {
             active.remove(node.id());
         }
-        return spec.text("Availability").equals("drain") ? drain(List.of(node)) : this;
+        return spec.availability() == Availability.DRAIN ? drain(List.of(node)) : this;
     }
 
     /// A machine joins.
@@ -493,7 +498,7 @@ public final class Forecast {
                     && nodes.values().stream()
                             .noneMatch(
                                     other -> other.present() != null && placement.allows(other))) {
-                LocalMount.in(service.spec().object(ServiceField.task()))
+                LocalMount.in(service.typedSpec().task())
                         .forEach(mount ->
                                 data.add(new Relocation.Data(mount, service.name(), node.name())));
             }
@@ -558,7 +563,7 @@ public final class Forecast {
 
     private static Stream<LocalMount> mounts(
             ServiceSummary service, TaskSummary task, PlannedNode node) {
-        return LocalMount.in(task.document().object("Spec")).stream()
+        return LocalMount.in(task.spec()).stream()
                 .map(mount ->
                         mount.with(".Service.Name", service.name())
                                 .with(
@@ -587,7 +592,7 @@ public final class Forecast {
 
     /// Whether the tasks of a service have data on their nodes.
     public static boolean keepsData(JsonObject spec) {
-        return !LocalMount.in(spec.object(ServiceField.task())).isEmpty()
+        return !LocalMount.in(SpecCodec.SERVICE.decode(spec.members()).task()).isEmpty()
                 || !new ServiceVolumes(spec).listed().isEmpty();
     }
 }

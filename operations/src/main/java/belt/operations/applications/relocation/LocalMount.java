@@ -1,11 +1,10 @@
 package belt.operations.applications.relocation;
 
 import belt.client.ClaimSummary;
-import belt.client.JsonObject;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.ClaimLabel;
 import belt.model.Mount;
+import belt.model.TaskSpec;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,22 +14,17 @@ import java.util.regex.Pattern;
 /// @param type `volume` or `bind`
 /// @param source the volume's name, or the path on the node
 public record LocalMount(String type, String source) {
-    /// File systems of the driver `local` that are on another machine, or in memory.
-    private static final Pattern ELSEWHERE =
-            Pattern.compile("nfs4?|cifs|smb3|ceph|(fuse\\.)?glusterfs|lustre|tmpfs");
-
-    /// @param task the spec of a task
-    static List<LocalMount> in(JsonObject task) {
-        return task.objects("ContainerSpec", "Mounts").stream()
+    static List<LocalMount> in(TaskSpec task) {
+        return task.container().mounts().stream()
                 .filter(LocalMount::isLocal)
-                .map(mount -> new LocalMount(mount.text("Type"), mount.text("Source")))
+                .map(mount -> new LocalMount(mount.type(), mount.source()))
                 .toList();
     }
 
     /// Those of a service that stay behind when its claimed volumes move.
     public static List<LocalMount> unclaimed(ServiceSummary service, List<ClaimSummary> claims) {
         var volumes = new ServiceVolumes(service.spec());
-        return in(service.spec().object(ServiceField.task())).stream()
+        return in(service.typedSpec().task()).stream()
                 .filter(mount -> {
                     String name = ClaimLabel.forService(mount.source(), service.name());
                     return !volumes.lists(name)
@@ -39,18 +33,8 @@ public record LocalMount(String type, String source) {
                 .toList();
     }
 
-    private static boolean isLocal(JsonObject mount) {
-        String source = mount.text("Source");
-        JsonObject driver = mount.object("VolumeOptions", "DriverConfig");
-        return switch (mount.text("Type")) {
-            case "bind" -> !mount.flag("ReadOnly") && !Mount.isSystemPath(source);
-            case "volume" ->
-                    !source.isEmpty()
-                            && (driver.text("Name").isEmpty()
-                                    || driver.text("Name").contains("local"))
-                            && !ELSEWHERE.matcher(driver.text("Options", "type")).matches();
-            default -> false;
-        };
+    private static boolean isLocal(Mount mount) {
+        return mount.isNamedVolume() ? mount.isLocalVolume() : mount.mayHoldData();
     }
 
     /// With a value in the place of a template such as `{{.Task.Slot}}`.

@@ -3,6 +3,10 @@ package belt.operations.applications.relocation;
 import belt.client.JsonObject;
 import belt.client.PublishedPort;
 import belt.client.ServiceField;
+import belt.model.GenericResource;
+import belt.model.Resources;
+import belt.spec.json.Fields;
+import belt.spec.json.TaskSpecJson;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,19 +36,16 @@ record Placement(
     }
 
     /// The API's resources by the names that messages use.
-    static Map<String, Long> amounts(JsonObject resources) {
+    private static Map<String, Long> amounts(JsonObject resources) {
+        return amounts(TaskSpecJson.reservations(Fields.ofResponse(resources.members())));
+    }
+
+    static Map<String, Long> amounts(Resources resources) {
         var amounts = new TreeMap<String, Long>();
-        amounts.put("processors", resources.number("NanoCPUs"));
-        amounts.put("memory", resources.number("MemoryBytes"));
-        for (JsonObject each : resources.objects("GenericResources")) {
-            if (each.has("NamedResourceSpec")) {
-                amounts.merge(each.text("NamedResourceSpec", "Kind"), 1L, Long::sum);
-            } else {
-                amounts.merge(
-                        each.text("DiscreteResourceSpec", "Kind"),
-                        each.number("DiscreteResourceSpec", "Value"),
-                        Long::sum);
-            }
+        amounts.put("processors", resources.nanoCpus());
+        amounts.put("memory", resources.memoryBytes());
+        for (GenericResource each : resources.generic()) {
+            amounts.merge(each.kind(), each.value().isEmpty() ? each.count() : 1, Long::sum);
         }
         amounts.values().removeIf(amount -> amount == 0);
         return amounts;

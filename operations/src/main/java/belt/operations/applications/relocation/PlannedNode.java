@@ -1,11 +1,14 @@
 package belt.operations.applications.relocation;
 
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.Constraint;
+import belt.model.NodeDescription;
+import belt.model.NodeSpec;
+import belt.model.Role;
 import belt.net.Cidr;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A node as it will be after a change.
@@ -24,13 +27,9 @@ public record PlannedNode(
     }
 
     /// @param spec the one that it gets
-    static PlannedNode of(NodeSummary node, JsonObject spec) {
+    static PlannedNode of(NodeSummary node, NodeSpec spec) {
         return new PlannedNode(
-                node.hostname(),
-                spec.text("Role").equals("manager"),
-                spec.textMap("Labels"),
-                node,
-                0);
+                node.hostname(), spec.role() == Role.MANAGER, spec.labels(), node, 0);
     }
 
     /// Its id; its name while it has none.
@@ -45,8 +44,7 @@ public record PlannedNode(
                     ? machineMemoryBytes
                     : Long.MAX_VALUE;
         }
-        return Placement.amounts(present.document().object("Description", "Resources"))
-                .getOrDefault(resource, 0L);
+        return Placement.amounts(present.description().resources()).getOrDefault(resource, 0L);
     }
 
     /// Whether it meets a constraint (swarm-semantics §3.4). What a node tells only when it joins may be anything.
@@ -62,17 +60,19 @@ public record PlannedNode(
             case HOSTNAME -> constraint.accepts(name);
             case ID -> constraint.accepts(present == null ? "" : present.id());
             case IP -> hasAddress(constraint.value(), constraint.equal());
-            case OS -> describes(constraint, "Platform", "OS");
-            case ARCH -> describes(constraint, "Platform", "Architecture");
+            case OS -> describes(constraint, node -> node.platform().os());
+            case ARCH -> describes(constraint, node -> node.platform().architecture());
             case NODE_LABEL -> constraint.accepts(labels.getOrDefault(constraint.label(), ""));
-            case ENGINE_LABEL -> describes(constraint, "Engine", "Labels", constraint.label());
+            case ENGINE_LABEL ->
+                    describes(
+                            constraint,
+                            node -> node.engine().labels().getOrDefault(constraint.label(), ""));
             case UNKNOWN -> false;
         };
     }
 
-    private boolean describes(Constraint constraint, String... path) {
-        return present == null
-                || constraint.accepts(present.document().object("Description").text(path));
+    private boolean describes(Constraint constraint, Function<NodeDescription, String> attribute) {
+        return present == null || constraint.accepts(attribute.apply(present.description()));
     }
 
     /// A single address in a constraint is that of a node that exists.

@@ -6,6 +6,8 @@ import belt.client.NodeSummary;
 import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
+import belt.model.Availability;
+import belt.model.TaskState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -99,7 +101,7 @@ public final class Room {
                         tasks.live("").stream()
                                 .filter(task ->
                                         task.serviceId().equals(service.id())
-                                                && task.state().word().equals("pending"))
+                                                && task.state() == TaskState.PENDING)
                                 .filter(task ->
                                         mounts(task)
                                                 .noneMatch(mount ->
@@ -126,7 +128,7 @@ public final class Room {
     }
 
     private static Stream<LocalMount> mounts(TaskSummary task) {
-        return LocalMount.in(task.document().object("Spec")).stream();
+        return LocalMount.in(task.spec()).stream();
     }
 
     private static boolean isGlobal(ServiceSummary service) {
@@ -292,7 +294,7 @@ public final class Room {
                 nodes.stream()
                         .filter(each ->
                                 each.ready()
-                                        && each.availability().equals("active")
+                                        && each.availability() == Availability.ACTIVE
                                         && !going.contains(each.id())
                                         && !each.id().equals(from.id()))
                         .map(PlannedNode::of)

@@ -2,6 +2,7 @@ package belt.operations.applications.relocation;
 
 import belt.client.ClusterClient;
 import belt.client.TaskSummary;
+import belt.model.TaskState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,9 +15,6 @@ import java.util.Set;
 final class TaskPlaces {
     /// Ids in the filter of one request.
     private static final int AT_ONCE = 50;
-
-    private static final Set<String> ENDED =
-            Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned");
 
     private final ClusterClient client;
     private final Set<String> asked = new HashSet<>();
@@ -50,17 +48,15 @@ final class TaskPlaces {
     /// Those that run on a node, or are about to.
     List<TaskSummary> live(String node) {
         return all(node).stream()
-                .filter(task -> !ENDED.contains(task.state().word()))
-                .filter(task ->
-                        task.desired().equals("complete") || !ENDED.contains(task.desired()))
+                .filter(task -> !task.state().terminal())
+                .filter(task -> task.desired() == TaskState.COMPLETE || !task.desired().terminal())
                 .toList();
     }
 
     /// Those that may have written something there, also if they have ended.
     List<TaskSummary> started(String node) {
         return all(node).stream()
-                .filter(task ->
-                        task.nodeId().equals(node) && !task.state().word().equals("rejected"))
+                .filter(task -> task.nodeId().equals(node) && task.state() != TaskState.REJECTED)
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.core.NaturalOrder;
+import belt.model.Availability;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -109,7 +110,7 @@ public record VolumeGroup(List<String> volumes, List<ServiceVolumes> services) {
                         .collect(
                                 Collectors.groupingBy(ClaimSummary::nodeId, Collectors.counting()));
         return manager.nodes().list().stream()
-                .filter(node -> node.ready() && node.availability().equals("active"))
+                .filter(node -> node.ready() && node.availability() == Availability.ACTIVE)
                 .filter(node -> !node.engineVersion().isEmpty())
                 .filter(node ->
                         fits(

@@ -1,13 +1,14 @@
 package belt.operations.applications.route;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.client.SharedFile;
 import belt.client.TaskSummary;
 import belt.core.Deadline;
+import belt.model.FileReference;
+import belt.model.TaskState;
 import belt.model.route.ProxyLabels;
 import belt.model.route.Route;
 import belt.model.route.RouteLabels;
@@ -105,12 +106,11 @@ public final class RouteStates {
                     route.place() + " waits for the leader to configure the proxy",
                     leadersLog());
         }
-        List<JsonObject> wanted = proxy.get().spec().objects(ServiceField.container("Configs"));
-        Predicate<TaskSummary> current =
-                task -> task.document().objects("Spec", "ContainerSpec", "Configs").equals(wanted);
+        List<FileReference> wanted = proxy.get().typedSpec().container().configs();
+        Predicate<TaskSummary> current = task -> task.spec().container().configs().equals(wanted);
         List<TaskSummary> serving =
                 tasks.stream()
-                        .filter(task -> task.running() && task.desired().equals("running"))
+                        .filter(task -> task.running() && task.desired() == TaskState.RUNNING)
                         .toList();
         if (serving.isEmpty() || !serving.stream().allMatch(current)) {
             boolean failing = proxyFails(current, serving);
@@ -142,12 +142,13 @@ public final class RouteStates {
         Set<String> failed =
                 tasks.stream()
                         .filter(current)
-                        .filter(task -> Set.of("failed", "rejected").contains(task.state().word()))
+                        .filter(task ->
+                                Set.of(TaskState.FAILED, TaskState.REJECTED).contains(task.state()))
                         .map(TaskSummary::nodeId)
                         .collect(Collectors.toSet());
         Stream<TaskSummary> awaited =
                 serving.isEmpty()
-                        ? tasks.stream().filter(task -> task.desired().equals("running"))
+                        ? tasks.stream().filter(task -> task.desired() == TaskState.RUNNING)
                         : serving.stream().filter(current.negate());
         return !failed.isEmpty() && awaited.map(TaskSummary::nodeId).allMatch(failed::contains);
     }

@@ -8,6 +8,8 @@ import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Deadline;
+import belt.model.NodeState;
+import belt.model.TaskState;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
@@ -32,10 +34,8 @@ public final class Convergence {
     /// How long the controller of groups may take to begin with machines for tasks that find no node.
     private static final Duration CONTROLLER = Duration.ofSeconds(15);
 
-    private static final Set<String> OVER =
-            Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned");
-
-    private static final Set<String> STARTED = Set.of("starting", "running", "complete", "failed");
+    private static final Set<TaskState> STARTED =
+            Set.of(TaskState.STARTING, TaskState.RUNNING, TaskState.COMPLETE, TaskState.FAILED);
 
     /// The progress of a service.
     ///
@@ -128,8 +128,8 @@ public final class Convergence {
                             }
                             return dependency.condition() == Dependency.Condition.SERVICE_STARTED
                                             && tasks(client, now).stream()
-                                                    .anyMatch(task ->
-                                                            STARTED.contains(task.state().word()))
+                                                    .anyMatch(
+                                                            task -> STARTED.contains(task.state()))
                                     || wait.isOver(client, Progress.NONE);
                         });
     }
@@ -244,7 +244,7 @@ public final class Convergence {
                             !stall.attempts().isEmpty()
                                     || client.nodes().list().stream()
                                             .noneMatch(node ->
-                                                    node.state().equals("unknown")
+                                                    node.state() == NodeState.UNKNOWN
                                                             && !node.waits()))
                     .filter(stall -> !stall.attempts().isEmpty() || !machinesMayCome(client))
                     .ifPresent(stall -> {
@@ -255,8 +255,7 @@ public final class Convergence {
 
         private boolean machinesMayCome(ClusterClient client) {
             Instant now = invocation.environment().clock().instant();
-            GroupStatus status =
-                    GroupStatus.in(client.cluster().inspect().textMap("Spec", "Labels"));
+            GroupStatus status = GroupStatus.in(client.cluster().inspect().labels());
             if (controllerSeen == null || !status.doing().isEmpty()) {
                 controllerSeen = now;
             }
@@ -324,7 +323,7 @@ public final class Convergence {
             ClusterClient client, ServiceSummary service, TaskSummary.Sample sample) {
         Set<String> usable =
                 client.nodes().list().stream()
-                        .filter(node -> !node.state().equals("down"))
+                        .filter(node -> node.state() != NodeState.DOWN)
                         .map(NodeSummary::id)
                         .collect(Collectors.toSet());
         var bySlot = new HashMap<String, TaskSummary>();
@@ -336,30 +335,30 @@ public final class Convergence {
                 bySlot.values().stream()
                         .filter(task ->
                                 usable.contains(task.nodeId())
-                                        && !OVER.contains(task.desired())
+                                        && !task.desired().terminal()
                                         && task.running())
                         .toList();
         String error =
                 bySlot.values().stream()
-                        .map(task -> task.state().error())
+                        .map(task -> task.status().error())
                         .filter(text -> !text.isEmpty())
                         .findFirst()
                         .orElse("");
         Instant since =
                 running.stream()
-                        .map(task -> task.state().since())
+                        .map(task -> task.status().at())
                         .max(Comparator.naturalOrder())
                         .orElse(Instant.EPOCH);
         boolean mayEnd =
                 Set.of("none", "on-failure")
                         .contains(service.spec().text(ServiceField.RESTART.path("Condition")));
         long ended =
-                (mayEnd ? sample.omitted().getOrDefault("complete/shutdown", 0L) : 0)
+                (mayEnd ? sample.omitted(TaskState.COMPLETE, TaskState.SHUTDOWN) : 0)
                         + bySlot.values().stream()
                                 .filter(task ->
                                         mayEnd
-                                                && task.state().word().equals("complete")
-                                                && !task.desired().equals("remove"))
+                                                && task.state() == TaskState.COMPLETE
+                                                && task.desired() != TaskState.REMOVE)
                                 .count();
         return new Count(
                 running.size() + sample.omittedRunning(),
@@ -371,8 +370,8 @@ public final class Convergence {
 
     /// The task of a slot that is meant to run; the newer one if both or neither are.
     private static TaskSummary present(TaskSummary a, TaskSummary b) {
-        boolean first = !OVER.contains(a.desired());
-        boolean second = !OVER.contains(b.desired());
+        boolean first = !a.desired().terminal();
+        boolean second = !b.desired().terminal();
         if (first != second) {
             return first ? a : b;
         }
@@ -391,8 +390,8 @@ public final class Convergence {
             // either no node is meant, or the managers have not evaluated the nodes yet
             boolean none =
                     client.nodes().list().stream()
-                                    .noneMatch(
-                                            node -> node.state().equals("unknown") && !node.waits())
+                                    .noneMatch(node ->
+                                            node.state() == NodeState.UNKNOWN && !node.waits())
                             && client.services().placement(service).stream()
                                     .noneMatch(node -> node.obstacles().isEmpty());
             return none ? 0 : -1;
@@ -400,8 +399,7 @@ public final class Convergence {
         return ended
                 + bySlot.values().stream()
                         .filter(task ->
-                                !OVER.contains(task.desired())
-                                        && !task.state().word().equals("complete"))
+                                !task.desired().terminal() && task.state() != TaskState.COMPLETE)
                         .count();
     }
 }

@@ -2,6 +2,7 @@ package belt.operations.applications.service;
 
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
+import belt.model.TaskState;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
@@ -17,7 +18,7 @@ import java.util.Optional;
 /// @param open the tasks of the run that are not done, in any other state
 /// @param error why one failed; empty if no task reports an error
 public record JobRun(long completed, long wanted, List<TaskSummary> open, String error) {
-    private static final String COMPLETE = "complete";
+
     private static final DateTimeFormatter NEXT =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm VV", Locale.ROOT);
 
@@ -26,16 +27,14 @@ public record JobRun(long completed, long wanted, List<TaskSummary> open, String
         long run = service.document().number("JobStatus", "JobIteration", "Index");
         var places = new HashMap<String, Boolean>();
         List<TaskSummary> present =
-                tasks.stream()
-                        .filter(task -> task.document().number("JobIteration", "Index") == run)
-                        .toList();
+                tasks.stream().filter(task -> task.jobIteration() == run).toList();
         boolean global = service.mode().equals("global-job");
         present.forEach(task -> places.merge(place(task, global), done(task), Boolean::logicalOr));
         List<TaskSummary> open =
                 present.stream().filter(task -> !isDone(places, place(task, global))).toList();
         String error =
                 open.stream()
-                        .map(task -> task.state().error())
+                        .map(task -> task.status().error())
                         .filter(text -> !text.isEmpty())
                         .findFirst()
                         .orElse("");
@@ -61,7 +60,7 @@ public record JobRun(long completed, long wanted, List<TaskSummary> open, String
     }
 
     private static boolean done(TaskSummary task) {
-        return task.state().word().equals(COMPLETE);
+        return task.state() == TaskState.COMPLETE;
     }
 
     /// Tasks of global jobs have a node and no slot.
@@ -79,7 +78,8 @@ public record JobRun(long completed, long wanted, List<TaskSummary> open, String
 
     /// Whether a task has failed and no other one will be tried.
     boolean failed() {
-        return !open.isEmpty() && open.stream().allMatch(task -> task.desired().equals("shutdown"));
+        return !open.isEmpty()
+                && open.stream().allMatch(task -> task.desired() == TaskState.SHUTDOWN);
     }
 
     boolean complete() {

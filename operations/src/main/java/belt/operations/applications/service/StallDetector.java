@@ -1,6 +1,8 @@
 package belt.operations.applications.service;
 
 import belt.client.TaskSummary;
+import belt.model.TaskState;
+import belt.model.TaskStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +30,8 @@ public final class StallDetector {
     /// Added to the restart delay for a task that ended: its successor may be about to start.
     private static final Duration ENDED = Duration.ofSeconds(10);
 
-    private static final Set<String> ENDINGS = Set.of("complete", "failed", "rejected");
+    private static final Set<TaskState> ENDINGS =
+            Set.of(TaskState.COMPLETE, TaskState.FAILED, TaskState.REJECTED);
 
     /// Ids of tasks, containers and endpoints, which make equal errors look different.
     private static final Pattern ID = Pattern.compile("\\b([0-9a-f]{12,64}|[0-9a-z]{25})\\b");
@@ -52,9 +55,9 @@ public final class StallDetector {
         for (TaskSummary task :
                 tasks.stream().sorted(Comparator.comparing(TaskSummary::createdAt)).toList()) {
             newest.put(place(task), task);
-            if (ENDINGS.contains(task.state().word()) && !looked) {
+            if (ENDINGS.contains(task.state()) && !looked) {
                 before.add(task.id());
-            } else if (ENDINGS.contains(task.state().word()) && !before.contains(task.id())) {
+            } else if (ENDINGS.contains(task.state()) && !before.contains(task.id())) {
                 ended.computeIfAbsent(place(task), _ -> new LinkedHashMap<>()).put(task.id(), task);
             }
         }
@@ -62,7 +65,7 @@ public final class StallDetector {
         var stalls = new ArrayList<Stall>();
         for (var each : newest.entrySet()) {
             TaskSummary task = each.getValue();
-            if (task.running() || task.state().word().equals("shutdown")) {
+            if (task.running() || task.state() == TaskState.SHUTDOWN) {
                 continue; // as it should be, or no longer wanted
             }
             Optional<Stall> stall = stall(each.getKey(), task, restartDelay, now);
@@ -91,9 +94,8 @@ public final class StallDetector {
             return Optional.of(new Stall(reason(failures.getLast()), failures));
         }
         boolean unplaced =
-                newest.state().word().equals("pending") && !newest.state().error().isEmpty();
-        boolean over =
-                ENDINGS.contains(newest.state().word()) && !newest.desired().equals("running");
+                newest.state() == TaskState.PENDING && !newest.status().error().isEmpty();
+        boolean over = ENDINGS.contains(newest.state()) && newest.desired() != TaskState.RUNNING;
         if (!unplaced && !over) {
             idleSince.remove(place);
             return Optional.empty();
@@ -122,10 +124,10 @@ public final class StallDetector {
     }
 
     private static String reason(TaskSummary task) {
-        TaskSummary.State state = task.state();
+        TaskStatus state = task.status();
         if (!state.error().isEmpty()) {
             return state.error();
         }
-        return state.word().equals("complete") ? "its tasks end by themselves" : state.message();
+        return task.state() == TaskState.COMPLETE ? "its tasks end by themselves" : state.message();
     }
 }

@@ -39,9 +39,9 @@ public final class Stalled {
     /// The error of its latest failed task, and its node: `No such image: web:2 (1 attempt on node3)`.
     public static Optional<String> lastFailure(ClusterClient client, ServiceSummary service) {
         return client.tasks().sample(service, Map.of()).tasks().stream()
-                .filter(task -> !task.running() && !task.state().error().isEmpty())
+                .filter(task -> !task.running() && !task.status().error().isEmpty())
                 .max(Comparator.comparing(TaskSummary::createdAt))
-                .map(task -> task.state().error() + " (" + attempts(client, List.of(task)) + ")");
+                .map(task -> task.status().error() + " (" + attempts(client, List.of(task)) + ")");
     }
 
     private static String attempts(ClusterClient client, List<TaskSummary> attempts) {

@@ -1,6 +1,7 @@
 package belt.operations.applications.stack;
 
 import belt.client.ClusterClient;
+import belt.client.ImageDistribution;
 import belt.client.JsonObject;
 import belt.client.ServiceField;
 import belt.client.ServiceSummary;
@@ -65,13 +66,13 @@ public final class Images {
                         ask.add(image);
                     }
                 });
-        Map<String, JsonObject> known = ask(ask);
+        Map<String, ImageDistribution> known = ask(ask);
         var services = new LinkedHashMap<String, JsonObject>();
         var unknown = new TreeSet<String>();
         desired.services()
                 .forEach((name, spec) -> {
                     String image = spec.text(IMAGE);
-                    JsonObject answer = known.get(image);
+                    ImageDistribution answer = known.get(image);
                     var before = live.service(name).filter(it -> same(it, spec));
                     if (answer != null) {
                         services.put(name, pinned(spec, image, answer));
@@ -112,12 +113,12 @@ public final class Images {
         return platforms.isEmpty() ? kept : kept.put(platforms, PLATFORMS);
     }
 
-    private static JsonObject pinned(JsonObject spec, String image, JsonObject answer) {
-        String digest = answer.text("Descriptor", "digest");
+    private static JsonObject pinned(JsonObject spec, String image, ImageDistribution answer) {
+        String digest = answer.digest();
         JsonObject pinned = JsonObject.of(spec.members()).put(image + "@" + digest, IMAGE);
         List<JsonObject> platforms =
-                answer.objects("Platforms").stream()
-                        .map(each -> platform(each.text("architecture"), each.text("os")))
+                answer.platforms().stream()
+                        .map(each -> platform(each.architecture(), each.os()))
                         .toList();
         return platforms.isEmpty() ? pinned : pinned.put(platforms, PLATFORMS);
     }
@@ -131,8 +132,8 @@ public final class Images {
         return platform.put(os, "OS");
     }
 
-    private Map<String, JsonObject> ask(Set<String> images) throws InterruptedException {
-        List<Fanout.Job<JsonObject>> jobs =
+    private Map<String, ImageDistribution> ask(Set<String> images) throws InterruptedException {
+        List<Fanout.Job<ImageDistribution>> jobs =
                 images.stream()
                         .map(image ->
                                 new Fanout.Job<>(
@@ -144,15 +145,15 @@ public final class Images {
                                                                 logins.getOrDefault(
                                                                         image, Secret.of("")))))
                         .collect(Collectors.toList());
-        var answers = new HashMap<String, JsonObject>();
-        for (Outcome<JsonObject> outcome : new Fanout(MAX_PARALLEL).run(jobs)) {
+        var answers = new HashMap<String, ImageDistribution>();
+        for (Outcome<ImageDistribution> outcome : new Fanout(MAX_PARALLEL).run(jobs)) {
             switch (outcome) {
-                case Outcome.Done<JsonObject>(var image, var answer) -> {
-                    if (!answer.text("Descriptor", "digest").isEmpty()) {
+                case Outcome.Done<ImageDistribution>(var image, var answer) -> {
+                    if (!answer.digest().isEmpty()) {
                         answers.put(image, answer);
                     }
                 }
-                case Outcome.Failed<JsonObject>(var image, BeltException problem) ->
+                case Outcome.Failed<ImageDistribution>(var image, BeltException problem) ->
                         invocation.out().detail(image + ": " + problem.getMessage());
             }
         }

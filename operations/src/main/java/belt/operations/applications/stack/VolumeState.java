@@ -4,7 +4,6 @@ import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
-import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.ClaimLabel;
@@ -13,6 +12,7 @@ import belt.model.LocalVolume;
 import belt.model.NodeVolumes;
 import belt.operations.applications.relocation.PlannedNode;
 import belt.operations.applications.relocation.ServiceVolumes;
+import belt.spec.json.SpecCodec;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -84,8 +84,9 @@ public record VolumeState(
         for (TaskSummary task : manager.tasks().list(Map.of("service", List.of(service.id())))) {
             var volumes =
                     new ServiceVolumes(
-                            service.spec()
-                                    .put(task.document().object("Spec"), ServiceField.task()));
+                            JsonObject.of(
+                                    SpecCodec.SERVICE.encode(
+                                            service.typedSpec().changeTask(_ -> task.spec()))));
             for (ServiceVolumes.Mount mount : volumes.mounts()) {
                 if (task.running() && mount.plain()) {
                     copies.computeIfAbsent(

@@ -178,7 +178,7 @@ public final class ClusterBackup {
                             "the autoscaler cannot run until belt up installs it on "
                                     + machine.name());
         }
-        if (client.cluster().inspect().flag("Spec", "EncryptionConfig", "AutoLockManagers")) {
+        if (client.cluster().inspect().spec().autoLockManagers()) {
             context.out()
                     .warn(
                             "this cluster locks its managers: note the key before "
@@ -202,9 +202,8 @@ public final class ClusterBackup {
                 // These describe the state of the former machine, not its place in the cluster.
                 var stale = new HashSet<>(NodeLabels.OF_OPERATIONS);
                 stale.addAll(List.of(GroupLabels.PROGRAM, NodeLabels.RETIRING));
-                Map<String, String> labels =
-                        NodeLabels.without(former.spec().textMap("Labels"), stale);
-                changes.nodes().change(id, spec -> spec.put(labels, "Labels"));
+                Map<String, String> labels = NodeLabels.without(former.labels(), stale);
+                changes.nodes().change(id, spec -> spec.withLabels(labels));
                 changes.nodes().remove(former.id(), true);
             }
         }

@@ -5,6 +5,7 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
+import belt.model.TaskState;
 import belt.model.VolumeIdentity;
 import java.time.Duration;
 import java.time.Instant;
@@ -96,15 +97,16 @@ public record BackupHealth(
                 stored.isPresent()
                         ? result.time()
                         : tasks.stream()
-                                .filter(task -> task.state().word().equals("complete"))
-                                .map(task -> task.state().since())
+                                .filter(task -> task.state() == TaskState.COMPLETE)
+                                .map(task -> task.status().at())
                                 .max(Comparator.naturalOrder());
         Optional<TaskSummary> last =
                 tasks.stream()
                         .max(Comparator.comparing(TaskSummary::createdAt))
-                        .filter(task -> time.filter(task.state().since()::isBefore).isEmpty());
-        String phase = last.map(task -> task.state().word()).orElse("");
-        String taskError = last.map(task -> task.state().error()).orElse("");
+                        .filter(task -> time.filter(task.status().at()::isBefore).isEmpty());
+        TaskState phase = last.map(TaskSummary::state).orElse(TaskState.NEW);
+        boolean failed = phase == TaskState.FAILED || phase == TaskState.REJECTED;
+        String taskError = last.map(task -> task.status().error()).orElse("");
         Optional<Instant> missed =
                 job.service()
                         .schedule()
@@ -131,15 +133,15 @@ public record BackupHealth(
         if (result.damaged()) {
             return health.apply(State.DAMAGED, "the backup repository of " + name + " is damaged");
         }
-        if (phase.matches("failed|rejected") || !result.error().isEmpty()) {
+        if (failed || !result.error().isEmpty()) {
             return health.apply(
                     State.FAILED,
                     "the last backup of "
                             + name
                             + " failed: "
-                            + (phase.matches("failed|rejected") ? taskError : result.error()));
+                            + (failed ? taskError : result.error()));
         }
-        if (phase.equals("pending") && !taskError.isEmpty()) {
+        if (phase == TaskState.PENDING && !taskError.isEmpty()) {
             return health.apply(
                     State.PENDING, "the backup of " + name + " cannot start: " + taskError);
         }
@@ -150,10 +152,10 @@ public record BackupHealth(
                             + name
                             + " that was due at "
                             + missed.get()
-                            + (phase.equals("running") ? " is still running" : " was not made"));
+                            + (phase == TaskState.RUNNING ? " is still running" : " was not made"));
         }
         return health.apply(
-                phase.equals("running")
+                phase == TaskState.RUNNING
                         ? State.RUNNING
                         : time.isPresent() && sameData ? State.OK : State.NONE,
                 result.pruneError().isEmpty()

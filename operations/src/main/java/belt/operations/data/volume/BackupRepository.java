@@ -11,6 +11,9 @@ import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.RandomId;
+import belt.model.Availability;
+import belt.model.NodeState;
+import belt.model.TaskState;
 import belt.model.backup.RepositoryRequest;
 import belt.model.backup.SnapshotListing;
 import belt.operations.access.api.Apis;
@@ -25,13 +28,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// Works on the repository of a backup job through one-off jobs on a node, because only the cluster has the password.
 public final class BackupRepository {
     private static final Duration LEFTOVER_AGE = Duration.ofHours(1);
-    private static final Pattern ENDED =
-            Pattern.compile("complete|failed|rejected|shutdown|orphaned");
 
     private final Invocation invocation;
     private final Apis apis;
@@ -49,9 +49,9 @@ public final class BackupRepository {
                             "node "
                                     + node.hostname()
                                     + " cannot open the repository: it is "
-                                    + node.state()
+                                    + node.stateText()
                                     + " and its availability is "
-                                    + node.availability())
+                                    + node.availabilityText())
                     .withRemedy("belt node ls");
         }
         this.invocation = invocation;
@@ -71,7 +71,7 @@ public final class BackupRepository {
     }
 
     private static boolean isUsable(NodeSummary node) {
-        return node.ready() && node.availability().equals("active");
+        return node.ready() && node.availability() == Availability.ACTIVE;
     }
 
     /// The volume's node if it can run a job, or else another one.
@@ -131,18 +131,19 @@ public final class BackupRepository {
                             "job " + name + " has ended",
                             CoreProblem.DEADLINE,
                             () -> {
-                                if (manager().nodes().require(node.id()).state().equals("down")) {
+                                if (manager().nodes().require(node.id()).state()
+                                        == NodeState.DOWN) {
                                     throw failure("the node is down");
                                 }
                                 return findEnded(id).isPresent();
                             });
             TaskSummary task =
                     findEnded(id).orElseThrow(() -> failure("job " + name + " was removed"));
-            if (!task.state().word().equals("complete")) {
+            if (task.state() != TaskState.COMPLETE) {
                 throw failure(
-                        task.state().error().isEmpty()
+                        task.status().error().isEmpty()
                                 ? "job " + name + " was stopped"
-                                : task.state().error());
+                                : task.status().error());
             }
             return log(manager(), task);
         } catch (BeltException.StillRunning e) {
@@ -158,7 +159,7 @@ public final class BackupRepository {
 
     private Optional<TaskSummary> findEnded(String service) throws InterruptedException {
         return manager().tasks().list(Map.of("service", List.of(service))).stream()
-                .filter(task -> ENDED.matcher(task.state().word()).matches())
+                .filter(task -> task.state().terminal())
                 .findFirst();
     }
 
@@ -179,7 +180,7 @@ public final class BackupRepository {
             if (service.labels().containsKey(RepositoryRequest.LABEL)
                     && Instant.parse(service.document().text("CreatedAt")).isBefore(limit)
                     && findEnded(service.id())
-                            .filter(task -> task.state().since().isBefore(limit))
+                            .filter(task -> task.status().at().isBefore(limit))
                             .isPresent()) {
                 remove(service.id());
             }

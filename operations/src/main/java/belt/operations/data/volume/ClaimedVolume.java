@@ -9,6 +9,7 @@ import belt.core.BeltException;
 import belt.core.ClaimLabel;
 import belt.core.NaturalOrder;
 import belt.core.Nearest;
+import belt.model.NodeState;
 import belt.model.NodeVolumes;
 import java.util.List;
 import java.util.Locale;
@@ -89,7 +90,7 @@ public record ClaimedVolume(
 
     /// Whether its node can be asked for the data.
     public boolean reachable() {
-        return node.filter(each -> !each.state().equals("down")).isPresent();
+        return node.filter(each -> each.state() != NodeState.DOWN).isPresent();
     }
 
     public String state() {

@@ -1,7 +1,7 @@
 package belt.operations.data.volume;
 
 import belt.client.ClaimSummary;
-import belt.client.JsonObject;
+import belt.client.VolumeSummary;
 import belt.core.BeltException;
 import belt.core.ByteSize;
 import belt.model.LocalVolume;
@@ -93,12 +93,12 @@ final class GroupMove {
     private void inspect(ClaimedVolume volume, boolean identities) throws InterruptedException {
         String name = volume.name();
         requireClaimedCopy(volume);
-        Optional<JsonObject> original = source.findVolume(name);
-        Optional<JsonObject> other = target.findVolume(name);
+        Optional<VolumeSummary> original = source.findVolume(name);
+        Optional<VolumeSummary> other = target.findVolume(name);
         target.requireUnused(name);
         if (other.isPresent()
                 && !context.prompt().accepts(Risk.DATA_LOSS)
-                && target.hasFiles(other.get().text("Mountpoint"))
+                && target.hasFiles(other.get().mountpoint())
                 && (original.isEmpty() || !isEarlierCopy(volume))) {
             Risks.accept(
                     context,
@@ -112,8 +112,8 @@ final class GroupMove {
                     Risk.DATA_LOSS);
         }
         if (original.isPresent()) { // otherwise no task has created it yet
-            String directory = original.get().text("Mountpoint");
-            Map<String, String> labels = original.get().textMap("Labels");
+            String directory = original.get().mountpoint();
+            Map<String, String> labels = original.get().labels();
             parts.add(
                     new Part(
                             name,

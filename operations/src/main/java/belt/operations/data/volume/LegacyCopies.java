@@ -60,7 +60,7 @@ record LegacyCopies(
 
     private List<String> run(String action, CopyMetadata.State state, String id)
             throws InterruptedException {
-        String data = engine.volumes().create(volume, labels).text("Mountpoint");
+        String data = engine.volumes().create(volume, labels).mountpoint();
         byte[] metadata =
                 RecordCodec.of(CopyMetadata.class)
                         .encode(

@@ -5,6 +5,7 @@ import belt.client.NodeSummary;
 import belt.client.ServiceDocument;
 import belt.client.ServiceField;
 import belt.client.TaskSummary;
+import belt.client.VolumeSummary;
 import belt.core.BeltException;
 import belt.core.RandomId;
 import belt.model.VolumeIdentity;
@@ -33,7 +34,7 @@ record LegacyRestore(
                     node.copies(
                             volume.name(),
                             node.findVolume(volume.name())
-                                    .map(found -> found.textMap("Labels"))
+                                    .map(VolumeSummary::labels)
                                     .orElseGet(job::stackLabels));
             var identity = VolumeIdentity.create();
             try {

@@ -1,8 +1,8 @@
 package belt.operations.data.volume;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
+import belt.client.VolumeSummary;
 import belt.core.BeltException;
 import belt.core.ClusterPorts;
 import belt.model.LocalVolume;
@@ -31,11 +31,10 @@ record MoveNode(ClusterContext context, NodeSummary node, Machine machine, SshSe
     /// The volume as the engine describes it.
     ///
     /// @throws BeltException.Refused if its data is not in the engine's directory
-    Optional<JsonObject> findVolume(String volume) {
-        Optional<JsonObject> found = api().volumes().find(volume);
+    Optional<VolumeSummary> findVolume(String volume) {
+        Optional<VolumeSummary> found = api().volumes().find(volume);
         if (found.isPresent()
-                && (!found.get().text("Driver").equals("local")
-                        || !found.get().object("Options").members().isEmpty())) {
+                && (!found.get().driver().equals("local") || !found.get().options().isEmpty())) {
             throw new BeltException.Refused(
                     VolumeProblem.CANNOT_MOVE,
                     "volume "

@@ -8,6 +8,7 @@ import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.model.CopyMetadata;
 import belt.model.InactiveCopy;
+import belt.model.NodeState;
 import belt.model.NodeVolumes;
 import belt.model.VolumeIdentity;
 import belt.operations.access.api.Apis;
@@ -35,7 +36,7 @@ public record RetainedCopy(NodeSummary node, InactiveCopy copy, boolean claimed)
         var jobs = new ArrayList<Fanout.Job<List<RetainedCopy>>>();
         for (NodeSummary node : manager.nodes().list()) {
             List<String> reported = reports.getOrDefault(node.id(), NodeVolumes.NONE).retained();
-            if (!node.state().equals("down")) {
+            if (node.state() != NodeState.DOWN) {
                 jobs.add(
                         new Fanout.Job<>(
                                 node.hostname(),

@@ -7,6 +7,8 @@ import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.model.LocalVolume;
+import belt.model.Role;
+import belt.model.TaskState;
 import belt.model.VolumeIdentity;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
@@ -55,7 +57,7 @@ public final class VolumeHandover {
         return apis.manager().client().nodes().list().stream()
                 .filter(node ->
                         node.id().equals(target.id())
-                                || node.role().equals("manager")
+                                || node.role() == Role.MANAGER
                                 || node.standing() != null)
                 .allMatch(NodeSummary::knowsVolumes);
     }
@@ -199,9 +201,7 @@ public final class VolumeHandover {
                                         tasks.stream()
                                                 .anyMatch(task ->
                                                         task.serviceId().equals(service.id())
-                                                                && task.state()
-                                                                        .word()
-                                                                        .equals("running")
+                                                                && task.state() == TaskState.RUNNING
                                                                 && ClaimedVolume.usedBy(
                                                                                 service,
                                                                                 task.slot())

@@ -7,6 +7,7 @@ import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.NaturalOrder;
+import belt.model.Availability;
 import belt.operations.applications.relocation.LocalMount;
 import belt.operations.workspace.invocation.Risks;
 import belt.operations.workspace.plan.PlannedChange;
@@ -176,12 +177,12 @@ public record VolumeMove(ClaimedVolume volume, String to) {
     /// Why the services of some volumes could not run on a node, by the leader's own filters.
     private static Optional<String> findObstacle(
             ClusterClient manager, List<ClaimedVolume> volumes, NodeSummary node) {
-        if (!node.ready() || !node.availability().equals("active")) {
+        if (!node.ready() || node.availability() != Availability.ACTIVE) {
             return Optional.of(
                     node.hostname()
                             + (node.ready()
-                                    ? " has the availability " + node.availability()
-                                    : " is " + node.state()));
+                                    ? " has the availability " + node.availabilityText()
+                                    : " is " + node.stateText()));
         }
         return volumes.stream()
                 .flatMap(each -> each.services().stream())

@@ -1,13 +1,15 @@
 package belt.operations.data.volume;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
+import belt.client.ContainerSummary;
 import belt.client.NodeSummary;
 import belt.client.ServiceField;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
 import belt.core.Deadline;
+import belt.model.NodeState;
+import belt.model.TaskState;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.NodeSelection;
 import belt.operations.access.api.Polling;
@@ -20,8 +22,6 @@ import java.util.Set;
 
 /// Finds the tasks and containers that use volumes.
 record VolumeUsers(ClusterContext context, Apis apis) {
-    private static final Set<String> ENDED =
-            Set.of("complete", "shutdown", "failed", "rejected", "remove", "orphaned");
 
     /// Waits until the tasks of a held volume have stopped, for their stop grace period plus the timeout. Tasks on a node that is down only
     /// need to have been told to stop.
@@ -61,17 +61,18 @@ record VolumeUsers(ClusterContext context, Apis apis) {
                 manager.tasks().list(Map.of("node", List.of(node.id()))).stream()
                         .filter(task -> uses(task, volume))
                         .toList();
-        if (node.state().equals("down")) {
+        if (node.state() == NodeState.DOWN) {
             return tasks.stream()
-                    .allMatch(task -> Set.of("shutdown", "remove").contains(task.desired()));
+                    .allMatch(task ->
+                            Set.of(TaskState.SHUTDOWN, TaskState.REMOVE).contains(task.desired()));
         }
         if (!tasks.isEmpty()) {
             return false;
         }
         Machine machine = NodeSelection.one(context, node.hostname());
-        List<JsonObject> containers = running(machine, volume.name());
-        for (JsonObject container : containers) {
-            String service = container.text("Labels", "com.docker.swarm.service.id");
+        List<ContainerSummary> containers = running(machine, volume.name());
+        for (ContainerSummary container : containers) {
+            String service = container.serviceId();
             if (volume.services().stream().noneMatch(each -> each.id().equals(service))) {
                 throw inUse(machine, volume.name(), container);
             }
@@ -80,7 +81,7 @@ record VolumeUsers(ClusterContext context, Apis apis) {
     }
 
     private static boolean uses(TaskSummary task, ClaimedVolume volume) {
-        return !ENDED.contains(task.state().word())
+        return !task.state().terminal()
                 && volume.services().stream()
                         .anyMatch(service ->
                                 service.id().equals(task.serviceId())
@@ -90,13 +91,13 @@ record VolumeUsers(ClusterContext context, Apis apis) {
 
     /// @throws BeltException.Conflict if a running container on the machine mounts the volume
     void requireNone(Machine machine, String volume) {
-        List<JsonObject> containers = running(machine, volume);
+        List<ContainerSummary> containers = running(machine, volume);
         if (!containers.isEmpty()) {
             throw inUse(machine, volume, containers.getFirst());
         }
     }
 
-    private List<JsonObject> running(Machine machine, String volume) {
+    private List<ContainerSummary> running(Machine machine, String volume) {
         if (apis.of(machine)
                 .disk()
                 .volumes()
@@ -105,17 +106,12 @@ record VolumeUsers(ClusterContext context, Apis apis) {
             return List.of(); // it may have no engine to ask
         }
         return apis.of(machine).volumes().containersWith(volume).stream()
-                .filter(each ->
-                        Set.of("running", "paused", "restarting").contains(each.text("State")))
+                .filter(ContainerSummary::active)
                 .toList();
     }
 
-    private static BeltException inUse(Machine machine, String volume, JsonObject container) {
-        String name =
-                container.texts("Names").stream()
-                        .findFirst()
-                        .orElse(container.text("Id"))
-                        .replaceFirst("^/", "");
+    private static BeltException inUse(Machine machine, String volume, ContainerSummary container) {
+        String name = container.name();
         return new BeltException.Conflict(
                         VolumeProblem.IN_USE,
                         "container "

@@ -206,9 +206,8 @@ public final class Examination {
                 case Outcome.Failed<Known>(_, var problem) ->
                         problems.put(machines.get(i), problem);
                 case Outcome.Done<Known>(var node, var known) -> {
-                    String state = known.info().state();
                     List<Finding> disks = NodeCauses.fullDisks(node, known.facts().disks());
-                    if (state.equals("locked")) {
+                    if (known.info().locked()) {
                         unexamined.addAll(disks);
                         unexamined.add(
                                 Finding.of(
@@ -217,9 +216,9 @@ public final class Examination {
                                         node + " has no vote and gets no tasks until then"));
                     } else if (known.facts().nodeId().isEmpty()) {
                         say(node + " is in no cluster: left out");
-                    } else if (state.equals("error") && !disks.isEmpty()) {
+                    } else if (known.info().failed() && !disks.isEmpty()) {
                         unexamined.addAll(disks);
-                    } else if (state.equals("error")) {
+                    } else if (known.info().failed()) {
                         unexamined.add(
                                 Finding.of(
                                         Cause.NODE_FAILED,

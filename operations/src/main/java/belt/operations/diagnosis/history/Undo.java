@@ -9,6 +9,7 @@ import belt.client.SharedFile;
 import belt.core.BeltException;
 import belt.operations.access.api.SpecDiff;
 import belt.operations.workspace.plan.PlannedChange;
+import belt.spec.json.SpecCodec;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -105,9 +106,10 @@ public record Undo(HistoryEntry entry) {
         return switch (entry.kind()) {
             case "service" -> client.services().find(entry.name()).map(each -> each.spec());
             case "node" ->
-                    Optional.of(SpecMarks.without(client.nodes().require(entry.id()).spec()));
+                    Optional.of(
+                            SpecMarks.without(client.documents().node(entry.id()).object("Spec")));
             case "cluster" ->
-                    Optional.of(SpecMarks.without(client.cluster().inspect().object("Spec")));
+                    Optional.of(SpecMarks.without(client.documents().cluster().object("Spec")));
             case "network" ->
                     network(client).isPresent()
                             ? Optional.ofNullable(entry.after())
@@ -142,8 +144,8 @@ public record Undo(HistoryEntry entry) {
         JsonObject before = entry.before();
         switch (entry.kind()) {
             case "service" -> service(changes, before);
-            case "node" -> changes.nodes().change(entry.id(), SpecMarks.around(unchanged(before)));
-            case "cluster" -> changes.cluster().change(SpecMarks.around(unchanged(before)));
+            case "node" -> changes.nodes().change(entry.id(), restoring(SpecCodec.NODE));
+            case "cluster" -> changes.cluster().change(restoring(SpecCodec.CLUSTER));
             case "network" -> {
                 if (before == null) {
                     changes.networks().remove(entry.id());
@@ -197,5 +199,13 @@ public record Undo(HistoryEntry entry) {
                         || service.autoscale().isEmpty()
                 ? now
                 : service.withReplicas(new ServiceDocument(after).replicas()).json();
+    }
+
+    private <T> UnaryOperator<T> restoring(SpecCodec<T> codec) {
+        return spec ->
+                codec.decode(
+                        SpecMarks.around(unchanged(entry.before()))
+                                .apply(JsonObject.of(codec.encode(spec)))
+                                .members());
     }
 }

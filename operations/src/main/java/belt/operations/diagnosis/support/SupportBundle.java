@@ -2,8 +2,8 @@ package belt.operations.diagnosis.support;
 
 import belt.client.ClusterClient;
 import belt.client.HistoryEntry;
+import belt.client.JsonObject;
 import belt.client.ServiceSummary;
-import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.FileFailure;
@@ -84,22 +84,17 @@ public final class SupportBundle {
             files.put("cluster.txt", "no manager answers: " + e.getMessage() + "\n");
             return;
         }
-        document("cluster.json", () -> client.cluster().inspect().members());
+        document("cluster.json", () -> client.documents().cluster().members());
         document(
                 "nodes.json",
-                () ->
-                        client.nodes().list().stream()
-                                .map(each -> each.document().members())
-                                .toList());
+                () -> client.documents().nodes().stream().map(JsonObject::members).toList());
         document(
                 "services.json",
                 () ->
                         client.services().list().stream()
                                 .map(each -> each.document().members())
                                 .toList());
-        document(
-                "tasks.json",
-                () -> tasks(client).stream().map(each -> each.document().members()).toList());
+        document("tasks.json", () -> tasks(client).stream().map(JsonObject::members).toList());
         document(
                 "networks.json",
                 () ->
@@ -112,16 +107,16 @@ public final class SupportBundle {
     }
 
     /// Of a large service some in each state.
-    private List<TaskSummary> tasks(ClusterClient client) {
+    private List<JsonObject> tasks(ClusterClient client) {
         List<ServiceSummary> services = client.services().list();
         if (services.stream().mapToLong(ServiceSummary::desired).sum() <= MAX_TASKS) {
-            return client.tasks().list(Map.of());
+            return client.documents().tasks();
         }
         files.put(
                 "tasks.txt",
                 "tasks.json has only some tasks: of each large service the newest in each state\n");
         return services.stream()
-                .flatMap(each -> client.tasks().sample(each, Map.of()).tasks().stream())
+                .flatMap(each -> client.documents().taskSample(each).stream())
                 .limit(MAX_TASKS)
                 .toList();
     }

@@ -5,6 +5,8 @@ import belt.client.ClusterClient;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
+import belt.model.Availability;
+import belt.model.NodeState;
 import belt.model.NodeVolumes;
 import belt.operations.access.api.NodeIndex;
 import belt.operations.applications.relocation.ServiceVolumes;
@@ -83,7 +85,7 @@ record ClaimReason(String reason, String next) {
                             waits + ", which has left the cluster" + withoutData,
                             "belt volume restore " + claim.volume() + " NODE"));
         }
-        if (node.get().state().equals("down")) {
+        if (node.get().state() == NodeState.DOWN) {
             return Optional.of(
                     new ClaimReason(
                             waits
@@ -93,10 +95,10 @@ record ClaimReason(String reason, String next) {
                                     + withoutData,
                             "belt why " + claim.hostname()));
         }
-        return node.filter(each -> !each.availability().equals("active"))
+        return node.filter(each -> each.availability() != Availability.ACTIVE)
                 .map(each ->
                         new ClaimReason(
-                                waits + ", whose availability is " + each.availability(),
+                                waits + ", whose availability is " + each.availabilityText(),
                                 "belt node update --availability active " + each.hostname()));
     }
 

@@ -13,6 +13,10 @@ import belt.core.BeltException;
 import belt.core.Nearest;
 import belt.core.Words;
 import belt.core.spot.SpotLabels;
+import belt.model.Availability;
+import belt.model.Reachability;
+import belt.model.Role;
+import belt.model.TaskState;
 import belt.model.group.GroupLabels;
 import belt.model.route.Route;
 import belt.model.scale.Autoscale;
@@ -89,7 +93,7 @@ public final class Explainer {
     /// @param id a node's
     public Details nodeDetails(String id) {
         NodeSummary node = nodes.find(id).orElseThrow(() -> unknown(id));
-        return details(node(node), new TaskSummary.Sample(tasksOn(id), Map.of()));
+        return details(node(node), new TaskSummary.Sample(tasksOn(id), List.of()));
     }
 
     private Details details(Explanation explanation, TaskSummary.Sample sample) {
@@ -103,7 +107,7 @@ public final class Explainer {
                                                 task ->
                                                         task.running()
                                                                 ? Instant.MAX
-                                                                : task.state().since(),
+                                                                : task.status().at(),
                                                 Comparator.reverseOrder())
                                         .thenComparingLong(TaskSummary::slot))
                         .limit(MAX_TASKS)
@@ -117,14 +121,16 @@ public final class Explainer {
                                         hostname(task).orElse(""),
                                         Reasons.state(task),
                                         Reasons.hasFailed(task),
-                                        task.state().since()))
+                                        task.status().at()))
                         .toList();
         return new Details(
                 explanation,
                 shown,
                 tasks.size()
                         - shown.size()
-                        + sample.omitted().values().stream().mapToInt(Math::toIntExact).sum());
+                        + sample.omitted().stream()
+                                .mapToInt(each -> Math.toIntExact(each.count()))
+                                .sum());
     }
 
     private Optional<ServiceSummary> findService(String nameOrId) {
@@ -189,8 +195,7 @@ public final class Explainer {
     private Explanation service(ServiceSummary service) {
         TaskSummary.Sample sample = client.tasks().sample(service, Map.of());
         List<TaskSummary> tasks = sample.tasks();
-        long complete =
-                tasks.stream().filter(task -> task.state().word().equals("complete")).count();
+        long complete = tasks.stream().filter(task -> task.state() == TaskState.COMPLETE).count();
         String state =
                 service.isJob()
                         ? service.running()
@@ -239,7 +244,7 @@ public final class Explainer {
     private static long running(TaskSummary.Sample sample) {
         return sample.omittedRunning()
                 + sample.tasks().stream()
-                        .filter(task -> task.running() && task.desired().equals("running"))
+                        .filter(task -> task.running() && task.desired() == TaskState.RUNNING)
                         .count();
     }
 
@@ -296,9 +301,9 @@ public final class Explainer {
     private Explanation task(TaskSummary task) {
         ServiceSummary service = counted(client.services().require(task.serviceId()));
         var slot = new TaskName(service.name(), TaskName.slotOf(task), "");
-        var ofSlot = new TaskSummary.Sample(slot.tasks(client, service), Map.of());
+        var ofSlot = new TaskSummary.Sample(slot.tasks(client, service), List.of());
         String error = Reasons.hasFailed(task) ? Reasons.error(task) : "";
-        return ofTasks("task", name(task), task.state().word() + on(task) + error, service, ofSlot);
+        return ofTasks("task", name(task), task.stateText() + on(task) + error, service, ofSlot);
     }
 
     private Explanation ofTasks(
@@ -312,7 +317,7 @@ public final class Explainer {
                 service.mode().startsWith("global")
                         && !service.awaitsFirstRun()
                         && service.desired() == 0
-                        && tasks.stream().noneMatch(task -> task.desired().equals("complete"));
+                        && tasks.stream().noneMatch(task -> task.desired() == TaskState.COMPLETE);
         List<NodeVerdict> verdicts =
                 nowhere ? client.services().placement(service) : verdicts(service, tasks);
         // what failed before has nothing to do with a task that finds no node
@@ -328,7 +333,7 @@ public final class Explainer {
                 service.isJob() || !verdicts.isEmpty() || whole
                         ? List.of()
                         : tasks.stream()
-                                .filter(task -> task.state().word().equals("complete"))
+                                .filter(task -> task.state() == TaskState.COMPLETE)
                                 .toList();
         if (!ended.isEmpty()) {
             reasons.add(
@@ -339,7 +344,7 @@ public final class Explainer {
             reasons.add(service.document().text("UpdateStatus", "Message"));
         }
         if (tasks.stream().anyMatch(Reasons::hasFailed)
-                && tasks.stream().allMatch(task -> task.desired().equals("shutdown"))) {
+                && tasks.stream().allMatch(task -> task.desired() == TaskState.SHUTDOWN)) {
             reasons.add("its restart policy allows no further attempt");
         }
         reasons.addAll(Reasons.ofPlacement(verdicts));
@@ -349,12 +354,12 @@ public final class Explainer {
             reasons.addAll(groups().ofAll());
         }
         Stream.concat(Reasons.findLastFailed(telling).stream(), ended.stream())
-                .max(Comparator.comparing(task -> task.state().since()))
+                .max(Comparator.comparing(task -> task.status().at()))
                 .flatMap(this::findLastLogLine)
                 .ifPresent(line -> reasons.add("its last log line: " + line));
         boolean logged =
                 !ended.isEmpty()
-                        || telling.stream().anyMatch(task -> task.state().word().equals("failed"));
+                        || telling.stream().anyMatch(task -> task.state() == TaskState.FAILED);
         return new Explanation(
                 kind,
                 name,
@@ -375,7 +380,7 @@ public final class Explainer {
 
     /// Empty too if its node is down or the logs cannot be read: the explanation stands without them.
     private Optional<String> findLastLogLine(TaskSummary task) {
-        if (!Set.of("failed", "complete").contains(task.state().word())
+        if (!Set.of(TaskState.FAILED, TaskState.COMPLETE).contains(task.state())
                 || nodes.find(task.nodeId()).filter(NodeSummary::ready).isEmpty()) {
             return Optional.empty();
         }
@@ -406,21 +411,21 @@ public final class Explainer {
         List<TaskSummary> tasks = tasksOn(node.id());
         var reasons = new ArrayList<String>();
         String next = "belt node ps " + name;
-        if (!node.availability().equals("active")) {
-            reasons.add("it gets no tasks: its availability is " + node.availability());
+        if (node.availability() != Availability.ACTIVE) {
+            reasons.add("it gets no tasks: its availability is " + node.availabilityText());
             next = "belt node update --availability active " + name;
         }
-        String drained = node.document().text("Spec", "Labels", SpotLabels.DRAIN_REASON);
+        String drained = node.labels().getOrDefault(SpotLabels.DRAIN_REASON, "");
         if (!drained.isEmpty()) {
             reasons.add("the leader has drained it: " + drained);
             next = "belt node ps " + name;
         }
         if (node.standing() instanceof NodeSummary.Standing(_, var reachability)
-                && reachability.equals("unreachable")) {
+                && reachability == Reachability.UNREACHABLE) {
             reasons.add("the leader does not reach its Raft server");
             next = "belt logs --unit beltd " + name;
         }
-        if (node.role().equals("manager") && !node.manager()) {
+        if (node.role() == Role.MANAGER && !node.manager()) {
             reasons.add("it is to be a manager, and has no certificate or no vote for that yet");
             next = "belt logs --unit beltd " + name;
         }
@@ -430,7 +435,7 @@ public final class Explainer {
                             + (node.message().isEmpty() ? "not heard yet" : node.message()));
             reasons.addAll(groups().ofNode(name));
             return new Explanation(
-                    "node", name, node.state(), reasons, List.of(), "belt doctor " + name);
+                    "node", name, node.stateText(), reasons, List.of(), "belt doctor " + name);
         }
         reasons.addAll(Reasons.ofTasks(tasks, this::name));
         reasons.addAll(refusedOn(name));

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /// What the controller of groups has to say.
 record GroupReasons(GroupRules rules, GroupStatus status, Instant now) {
     static GroupReasons of(ClusterClient client, Instant now) {
-        Map<String, String> labels = client.cluster().inspect().textMap("Spec", "Labels");
+        Map<String, String> labels = client.cluster().inspect().labels();
         return new GroupReasons(GroupRules.in(labels), GroupStatus.in(labels), now);
     }
 

@@ -4,6 +4,7 @@ import belt.client.NodeVerdict;
 import belt.client.NodeVerdict.Obstacle;
 import belt.client.TaskSummary;
 import belt.core.Words;
+import belt.model.TaskState;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +20,8 @@ import java.util.stream.Stream;
 
 /// Puts tasks and the scheduler's verdicts into a few sentences, however many there are. Pure functions.
 final class Reasons {
-    private static final Set<String> FAILED = Set.of("failed", "rejected", "orphaned");
+    private static final Set<TaskState> FAILED =
+            Set.of(TaskState.FAILED, TaskState.REJECTED, TaskState.ORPHANED);
     private static final int MAX_GROUPS = 8;
 
     private Reasons() {}
@@ -59,7 +61,7 @@ final class Reasons {
     static List<String> ofTasks(List<TaskSummary> tasks, Function<TaskSummary, String> place) {
         Set<String> stopping =
                 tasks.stream()
-                        .filter(task -> task.running() && task.desired().equals("shutdown"))
+                        .filter(task -> task.running() && task.desired() == TaskState.SHUTDOWN)
                         .map(Reasons::slot)
                         .collect(Collectors.toSet());
         var lines =
@@ -68,7 +70,7 @@ final class Reasons {
                                 tasks.stream()
                                         .filter(Reasons::isLate)
                                         .map(task ->
-                                                task.state().word().equals("ready")
+                                                task.state() == TaskState.READY
                                                                 && stopping.contains(slot(task))
                                                         ? "ready: it starts when the previous task has stopped"
                                                         : state(task)),
@@ -81,9 +83,7 @@ final class Reasons {
                                         .formatted(
                                                 Words.count(failed.size(), "task"),
                                                 place.apply(last),
-                                                last.state()
-                                                        .since()
-                                                        .truncatedTo(ChronoUnit.SECONDS),
+                                                last.status().at().truncatedTo(ChronoUnit.SECONDS),
                                                 error(last))));
         return lines;
     }
@@ -93,15 +93,15 @@ final class Reasons {
     }
 
     /// The tasks of a large service that were not read, and that failed or are to run.
-    static List<String> ofOmitted(Map<String, Long> omitted) {
+    static List<String> ofOmitted(List<TaskSummary.Omitted> omitted) {
         var counts = new LinkedHashMap<String, Long>();
-        omitted.forEach((states, count) -> {
-            String state = states.substring(0, states.indexOf('/'));
-            if (FAILED.contains(state)
-                    || !state.equals("running") && states.matches(".*/(ready|running)")) {
-                counts.merge(state, count, Long::sum);
+        for (TaskSummary.Omitted each : omitted) {
+            boolean wanted =
+                    each.desired() == TaskState.READY || each.desired() == TaskState.RUNNING;
+            if (FAILED.contains(each.state()) || (wanted && each.state() != TaskState.RUNNING)) {
+                counts.merge(Words.lower(each.state()), each.count(), Long::sum);
             }
-        });
+        }
         return counts.entrySet().stream()
                 .map(each -> each.getValue() + " older ones " + each.getKey() + " too")
                 .toList();
@@ -110,21 +110,21 @@ final class Reasons {
     static Optional<TaskSummary> findLastFailed(List<TaskSummary> tasks) {
         return tasks.stream()
                 .filter(Reasons::hasFailed)
-                .max(Comparator.comparing(task -> task.state().since()));
+                .max(Comparator.comparing(task -> task.status().at()));
     }
 
     /// A task's error with a colon in front; empty if it has none.
     static String error(TaskSummary task) {
-        String error = task.state().error().replaceFirst("[:\\s]+$", "");
+        String error = task.status().error().replaceFirst("[:\\s]+$", "");
         return error.isEmpty() ? "" : ": " + error;
     }
 
     static boolean hasFailed(TaskSummary task) {
-        return FAILED.contains(task.state().word());
+        return FAILED.contains(task.state());
     }
 
     static boolean isUnplaced(TaskSummary task) {
-        return isLate(task) && Set.of("new", "pending").contains(task.state().word());
+        return isLate(task) && Set.of(TaskState.NEW, TaskState.PENDING).contains(task.state());
     }
 
     /// Whether the scheduler has refused none of them, and a node would take one.
@@ -134,19 +134,19 @@ final class Reasons {
     }
 
     static boolean isLate(TaskSummary task) {
-        return Set.of("ready", "running", "complete").contains(task.desired())
+        return Set.of(TaskState.READY, TaskState.RUNNING, TaskState.COMPLETE)
+                        .contains(task.desired())
                 && !task.running()
                 && !hasFailed(task)
-                && !task.state().word().equals("complete");
+                && task.state() != TaskState.COMPLETE;
     }
 
     /// `pending: no suitable node`.
     static String state(TaskSummary task) {
-        TaskSummary.State state = task.state();
-        if (state.word().equals("ready") && task.desired().equals("ready")) {
+        if (task.state() == TaskState.READY && task.desired() == TaskState.READY) {
             return "ready: it starts after the restart delay";
         }
-        return state.word() + error(task);
+        return task.stateText() + error(task);
     }
 
     /// Equal texts once, the most frequent first.

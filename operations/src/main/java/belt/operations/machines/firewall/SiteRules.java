@@ -2,6 +2,7 @@ package belt.operations.machines.firewall;
 
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.Role;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.ClusterSites;
 import belt.operations.workspace.cluster.Nodes;
@@ -37,7 +38,7 @@ public final class SiteRules {
     /// The names of the nodes that are managers, are becoming one, or still vote.
     public static Set<String> managers(List<NodeSummary> nodes) {
         return nodes.stream()
-                .filter(node -> node.manager() || node.role().equals("manager") && !node.waits())
+                .filter(node -> node.manager() || node.role() == Role.MANAGER && !node.waits())
                 .map(NodeSummary::hostname)
                 .collect(Collectors.toSet());
     }

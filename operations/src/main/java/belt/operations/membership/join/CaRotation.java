@@ -1,10 +1,11 @@
 package belt.operations.membership.join;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
+import belt.client.ClusterSummary;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.CoreProblem;
+import belt.model.NodeState;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
@@ -20,8 +21,6 @@ import java.util.Set;
 /// @param invocation its timeout and Ctrl-C count
 /// @param apis finds a manager for every poll: the managers reconnect as well
 public record CaRotation(Invocation invocation, Apis apis) {
-    private static final List<String> FACTS =
-            List.of("TrustRoot", "CertIssuerSubject", "CertIssuerPublicKey");
 
     /// @param progress shows how far each node is
     /// @return the new root certificate in PEM
@@ -40,8 +39,8 @@ public record CaRotation(Invocation invocation, Apis apis) {
     private boolean isOver(Progress progress, Set<String> done, List<NodeSummary> behind)
             throws InterruptedException {
         ClusterClient client = apis.manager().client();
-        JsonObject cluster = client.cluster().inspect();
-        boolean rotating = cluster.flag("RootRotationInProgress");
+        ClusterSummary cluster = client.cluster().inspect();
+        boolean rotating = cluster.rotatingCa();
         behind.clear();
         for (NodeSummary node : client.nodes().list()) {
             if (node.waits()) {
@@ -61,16 +60,12 @@ public record CaRotation(Invocation invocation, Apis apis) {
     }
 
     /// Whether a node has a certificate of the new CA and trusts no other.
-    public static boolean follows(NodeSummary node, JsonObject cluster) {
-        return FACTS.stream()
-                .allMatch(fact ->
-                        node.document()
-                                .text("Description", "TLSInfo", fact)
-                                .equals(cluster.text("TLSInfo", fact)));
+    public static boolean follows(NodeSummary node, ClusterSummary cluster) {
+        return node.description().tls().equals(cluster.tls());
     }
 
     private static String reason(NodeSummary node) {
-        return node.state().equals("down")
+        return node.state() == NodeState.DOWN
                 ? "is down: the rotation waits until it is back or removed"
                 : "renewing its certificate";
     }
@@ -87,7 +82,7 @@ public record CaRotation(Invocation invocation, Apis apis) {
                                 "the cluster continues it; both CAs are valid until then. A node that"
                                         + " is lost for good is removed with belt node rm");
         return behind.stream()
-                .filter(node -> node.state().equals("down"))
+                .filter(node -> node.state() == NodeState.DOWN)
                 .findFirst()
                 .map(node -> late.withRemedy("belt doctor " + node.hostname()))
                 .orElse(late);

@@ -1,7 +1,7 @@
 package belt.operations.membership.join;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
+import belt.client.ClusterSummary;
 import belt.client.NetworkSummary;
 import belt.client.NodeInfo;
 import belt.core.BeltException;
@@ -176,9 +176,9 @@ public record ClusterPool(ClusterContext clusterContext) {
         if (wanted.equals(PoolRequest.NONE)) {
             return;
         }
-        JsonObject cluster = manager.cluster().inspect();
-        List<Cidr> ranges = cluster.texts("DefaultAddrPool").stream().map(Cidr::parse).toList();
-        int mask = (int) cluster.number("SubnetSize");
+        ClusterSummary cluster = manager.cluster().inspect();
+        List<Cidr> ranges = cluster.addressPool().stream().map(Cidr::parse).toList();
+        int mask = cluster.subnetSize();
         boolean sameRanges =
                 wanted.ranges().isEmpty() || Set.copyOf(ranges).equals(Set.copyOf(wanted.ranges()));
         if (!sameRanges || wanted.maskLength().orElse(mask) != mask) {

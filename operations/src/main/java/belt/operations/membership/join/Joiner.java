@@ -9,6 +9,7 @@ import belt.core.CoreProblem;
 import belt.core.Fanout;
 import belt.core.Outcome;
 import belt.core.Secret;
+import belt.model.Role;
 import belt.net.Cidr;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
@@ -203,7 +204,7 @@ public final class Joiner {
                 throw stranger(machine, before);
             }
             if (invitation.asManager()
-                    && manager.nodes().require(before.id()).role().equals("manager")) {
+                    && manager.nodes().require(before.id()).role() == Role.MANAGER) {
                 awaitMember(clusterContext, manager, machine, before.id(), true);
             }
             String hint =

@@ -1,10 +1,12 @@
 package belt.operations.membership.join;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.Words;
+import belt.model.NodeSpec;
+import belt.model.Role;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.access.api.Polling;
@@ -12,7 +14,6 @@ import belt.operations.machines.machine.ManagerRules;
 import belt.operations.workspace.cluster.ClusterContext;
 import belt.operations.workspace.cluster.OperateProblem;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -42,15 +43,15 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
 
     /// Makes a node a manager or a worker, and waits until it is; the firewall follows.
     public void setRole(String nodeId, boolean asManager) throws InterruptedException {
-        String role = asManager ? "manager" : "worker";
+        Role role = asManager ? Role.MANAGER : Role.WORKER;
         NodeSummary node = require(nodeId);
         var rules = new ManagerRules(clusterContext);
         if (asManager) {
             rules.add(node.hostname(), manager());
         }
-        change(node, spec -> spec.put(role, "Role"));
+        change(node, spec -> spec.withRole(role));
         settle(
-                node.hostname() + " is a " + role,
+                node.hostname() + " is a " + Words.lower(role),
                 () -> manager().nodes().require(nodeId).manager() == asManager);
         if (!asManager) {
             rules.remove(node.hostname(), () -> true);
@@ -69,12 +70,7 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
                     MachineNodes.find(manager().nodes().list(), hostname).ifPresent(found::set);
                     return found.get() != null;
                 });
-        change(
-                found.get(),
-                spec ->
-                        spec.put(
-                                new LinkedHashMap<>(change.apply(spec.textMap("Labels"))),
-                                "Labels"));
+        change(found.get(), spec -> spec.withLabels(change.apply(spec.labels())));
     }
 
     /// Takes a node out of the cluster, whatever runs on it.
@@ -97,7 +93,7 @@ public record NodeChanges(ClusterContext clusterContext, Apis apis) {
     }
 
     /// Repeats a change of a node's spec if the managers lose their leader meanwhile: the same change twice is one.
-    private void change(NodeSummary node, UnaryOperator<JsonObject> edit)
+    private void change(NodeSummary node, UnaryOperator<NodeSpec> edit)
             throws InterruptedException {
         settle(
                 "node " + node.hostname() + " could be changed",

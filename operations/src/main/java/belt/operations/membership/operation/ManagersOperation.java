@@ -1,6 +1,6 @@
 package belt.operations.membership.operation;
 
-import belt.client.JsonObject;
+import belt.client.ClusterSummary;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.operations.membership.join.CaRotation;
@@ -36,7 +36,7 @@ final class ManagersOperation {
                                 service.updateMessage()));
     }
 
-    static ClusterOperation caRotation(List<NodeSummary> nodes, JsonObject cluster) {
+    static ClusterOperation caRotation(List<NodeSummary> nodes, ClusterSummary cluster) {
         long renewed =
                 nodes.stream()
                         .filter(node -> !node.waits() && CaRotation.follows(node, cluster))

@@ -1,8 +1,9 @@
 package belt.operations.membership.operation;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
+import belt.client.ClusterSummary;
 import belt.core.BeltException;
+import belt.model.ClusterSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.membership.operation.ClusterOperation.State;
 import java.time.Instant;
@@ -34,20 +35,19 @@ public record OperationRecords(Apis apis) {
                                 || (each.state().active() && each.who().equals(who)))) {
                     id = each.id();
                 } else if (each.isOver(now)) {
-                    spec.remove("Labels", each.label());
+                    spec = spec.withoutLabel(each.label());
                 }
             }
             var fresh = new ClusterOperation(id, State.RUNNING, who, command, now, now, "");
             begun.set(fresh);
-            return spec.put(fresh.text(), "Labels", fresh.label());
+            return spec.withLabel(fresh.label(), fresh.text());
         });
         return begun.get();
     }
 
     /// Ends the interrupted records of a command that has nothing left to do.
     void finish(String command, Instant now) throws InterruptedException {
-        for (ClusterOperation each :
-                of(apis.manager().client().cluster().inspect().object("Spec"))) {
+        for (ClusterOperation each : of(apis.manager().client().cluster().inspect().spec())) {
             if (each.command().equals(command) && each.at(now).state() == State.INTERRUPTED) {
                 write(each.with(State.DONE, now, "nothing was left to do"));
             }
@@ -60,7 +60,7 @@ public record OperationRecords(Apis apis) {
     boolean write(ClusterOperation operation) throws InterruptedException {
         var cancelling = new AtomicReference<>(false);
         change(spec -> {
-            String present = spec.text("Labels", operation.label());
+            String present = spec.labels().getOrDefault(operation.label(), "");
             boolean wanted =
                     ClusterOperation.read(operation.label(), present)
                             .filter(each -> each.state() == State.CANCELLING)
@@ -73,7 +73,7 @@ public record OperationRecords(Apis apis) {
                                     Objects.requireNonNull(operation.seen()),
                                     operation.progress())
                             : operation;
-            return spec.put(next.text(), "Labels", next.label());
+            return spec.withLabel(next.label(), next.text());
         });
         return cancelling.get();
     }
@@ -82,33 +82,32 @@ public record OperationRecords(Apis apis) {
     public void cancel(ClusterOperation operation) throws InterruptedException {
         change(spec -> {
             String label = operation.label();
-            return ClusterOperation.read(label, spec.text("Labels", label))
+            return ClusterOperation.read(label, spec.labels().getOrDefault(label, ""))
                     .filter(each -> each.state() == State.RUNNING)
                     .map(each ->
-                            spec.put(
+                            spec.withLabel(
+                                    label,
                                     each.with(
                                                     State.CANCELLING,
                                                     Objects.requireNonNull(each.seen()),
                                                     each.progress())
-                                            .text(),
-                                    "Labels",
-                                    label))
+                                            .text()))
                     .orElse(spec);
         });
     }
 
     /// Forgets one that nobody works on.
     public void remove(ClusterOperation operation) throws InterruptedException {
-        change(spec -> spec.remove("Labels", operation.label()));
+        change(spec -> spec.withoutLabel(operation.label()));
     }
 
-    private void change(UnaryOperator<JsonObject> change) throws InterruptedException {
+    private void change(UnaryOperator<ClusterSpec> change) throws InterruptedException {
         apis.manager().client().cluster().change(change);
     }
 
-    private static List<ClusterOperation> of(JsonObject spec) {
+    private static List<ClusterOperation> of(ClusterSpec spec) {
         var found = new ArrayList<ClusterOperation>();
-        for (Map.Entry<String, String> label : spec.textMap("Labels").entrySet()) {
+        for (Map.Entry<String, String> label : spec.labels().entrySet()) {
             ClusterOperation.read(label.getKey(), label.getValue()).ifPresent(found::add);
         }
         found.sort(Comparator.comparingInt(each -> Integer.parseInt(each.id())));
@@ -118,10 +117,10 @@ public record OperationRecords(Apis apis) {
     /// All that belts and the managers work on, or did lately.
     public List<ClusterOperation> list(Instant now) throws InterruptedException {
         ClusterClient client = apis.manager().client();
-        JsonObject cluster = client.cluster().inspect();
+        ClusterSummary cluster = client.cluster().inspect();
         var all = new ArrayList<ClusterOperation>();
-        of(cluster.object("Spec")).stream().map(each -> each.at(now)).forEach(all::add);
-        if (cluster.flag("RootRotationInProgress")) {
+        of(cluster.spec()).stream().map(each -> each.at(now)).forEach(all::add);
+        if (cluster.rotatingCa()) {
             all.add(ManagersOperation.caRotation(client.nodes().list(), cluster));
         }
         client.services().list().stream()

@@ -7,6 +7,9 @@ import belt.client.ServiceSummary;
 import belt.client.TaskSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.core.Words;
+import belt.model.Availability;
+import belt.model.NodeSpec;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Polling;
 import belt.operations.applications.relocation.Forecast;
@@ -21,6 +24,7 @@ import belt.operations.workspace.cluster.NodeLabels;
 import belt.operations.workspace.invocation.RequestProblem;
 import belt.operations.workspace.invocation.Risk;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,14 +47,22 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
 
     /// Whether an earlier evacuation did not end.
     public static boolean isMarked(NodeSummary node) {
-        return node.spec().textMap("Labels").containsKey(NodeLabels.EVACUATED);
+        return node.labels().containsKey(NodeLabels.EVACUATED);
     }
 
     /// The availability that a node has after its evacuation.
-    public static String availabilityAfter(NodeSummary node) {
-        return node.spec()
-                .textMap("Labels")
-                .getOrDefault(NodeLabels.EVACUATED, node.availability());
+    public static Availability availabilityAfter(NodeSummary node) {
+        return restored(node.spec()).availability();
+    }
+
+    /// Restores the availability that the label records. A value that this version does not know leaves the node drained.
+    private static NodeSpec restored(NodeSpec spec) {
+        String before = spec.labels().get(NodeLabels.EVACUATED);
+        return Arrays.stream(Availability.values())
+                .filter(each -> each.name().equalsIgnoreCase(before))
+                .findFirst()
+                .map(each -> spec.withoutLabel(NodeLabels.EVACUATED).withAvailability(each))
+                .orElse(spec);
     }
 
     /// Ends when no task runs on those of the nodes that are up, and their services have as many running tasks as before.
@@ -69,9 +81,10 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
                     .change(
                             node.id(),
                             spec -> {
-                                var labels = new LinkedHashMap<>(spec.textMap("Labels"));
-                                labels.putIfAbsent(NodeLabels.EVACUATED, spec.text("Availability"));
-                                return spec.put(labels, "Labels").put("drain", "Availability");
+                                var labels = new LinkedHashMap<>(spec.labels());
+                                labels.putIfAbsent(
+                                        NodeLabels.EVACUATED, Words.lower(spec.availability()));
+                                return spec.withLabels(labels).withAvailability(Availability.DRAIN);
                             });
         }
         try {
@@ -118,7 +131,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
             apis.manager()
                     .client()
                     .nodes()
-                    .change(node.id(), spec -> spec.remove("Labels", NodeLabels.EVACUATED));
+                    .change(node.id(), spec -> spec.withoutLabel(NodeLabels.EVACUATED));
         }
     }
 
@@ -142,7 +155,8 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
                 node.hostname() + " is drained",
                 changes -> {
                     running(changes, ids).forEach(before::putIfAbsent);
-                    changes.nodes().change(nodeId, spec -> spec.put("drain", "Availability"));
+                    changes.nodes()
+                            .change(nodeId, spec -> spec.withAvailability(Availability.DRAIN));
                 });
         try {
             await(ids, node.ready() ? before : Map.of());
@@ -159,19 +173,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
         for (NodeSummary node : nodes) {
             apis.changeThroughElections(
                     node.hostname() + " has its availability back",
-                    changes ->
-                            changes.nodes()
-                                    .change(
-                                            node.id(),
-                                            spec -> {
-                                                var labels =
-                                                        new LinkedHashMap<>(spec.textMap("Labels"));
-                                                String before = labels.remove(NodeLabels.EVACUATED);
-                                                return before == null
-                                                        ? spec
-                                                        : spec.put(labels, "Labels")
-                                                                .put(before, "Availability");
-                                            }));
+                    changes -> changes.nodes().change(node.id(), Evacuation::restored));
         }
     }
 
@@ -218,7 +220,7 @@ public record Evacuation(ClusterContext clusterContext, Apis apis) {
                 claimedOn(
                         client,
                         nodes.stream()
-                                .filter(node -> availabilityAfter(node).equals("active"))
+                                .filter(node -> availabilityAfter(node) == Availability.ACTIVE)
                                 .map(NodeSummary::id)
                                 .collect(Collectors.toSet()));
         // an interrupted run has stopped the tasks already

@@ -3,6 +3,7 @@ package belt.operations.membership.power;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.ShellWords;
+import belt.model.NodeState;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
@@ -35,7 +36,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
 
     /// Whether a replacement, a drain or an upgrade of a node has begun and not ended.
     public static boolean isWorkedOn(NodeSummary node) {
-        return node.spec().textMap("Labels").keySet().stream()
+        return node.labels().keySet().stream()
                 .anyMatch(label ->
                         label.equals(NodeLabels.REPLACES)
                                 || NodeLabels.OF_OPERATIONS.contains(label));
@@ -56,7 +57,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     public static boolean isOver(List<NodeSummary> nodes, String old, Machine next) {
         return nodes.stream()
                 .filter(node -> node.hostname().equals(next.name()))
-                .map(node -> node.spec().textMap("Labels"))
+                .map(node -> node.labels())
                 .anyMatch(labels ->
                         old.equals(labels.get(NodeLabels.REPLACES))
                                 || replacedBy(labels).contains(old));
@@ -68,13 +69,12 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     /// @throws BeltException.Conflict if it does
     public static void requireFree(ClusterContext clusterContext, NodeSummary old, Machine next)
             throws InterruptedException {
-        boolean begun =
-                next.name().equals(old.spec().textMap("Labels").get(NodeLabels.REPLACED_BY));
+        boolean begun = next.name().equals(old.labels().get(NodeLabels.REPLACED_BY));
         boolean serves =
                 !begun
                         && Apis.of(clusterContext).manager().client().nodes().list().stream()
                                 .filter(node -> node.hostname().equals(next.name()) && node.ready())
-                                .map(node -> node.spec().textMap("Labels"))
+                                .map(node -> node.labels())
                                 .anyMatch(labels ->
                                         !old.hostname().equals(labels.get(NodeLabels.REPLACES)));
         if (serves) {
@@ -105,7 +105,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
             ClusterContext clusterContext, NodeSummary old, Machine next, boolean movesVolumes)
             throws InterruptedException {
         return Forecast.of(Apis.of(clusterContext).manager().client())
-                .join(next.name(), old.manager(), old.spec().textMap("Labels"), next.memoryBytes())
+                .join(next.name(), old.manager(), old.labels(), next.memoryBytes())
                 .movingVolumes(movesVolumes)
                 .remove(List.of(old))
                 .result();
@@ -116,7 +116,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
     /// @throws BeltException.Conflict if one is pinned to the node
     /// @throws BeltException.Refused if its tasks have no other place for another reason
     public static void requireMovable(NodeSummary old, Machine next, Relocation relocation) {
-        if (old.state().equals("down")) {
+        if (old.state() == NodeState.DOWN) {
             return;
         }
         for (Relocation.Stranded each : relocation.stranded()) {
@@ -155,8 +155,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
         var nodes = new NodeChanges(clusterContext, apis);
         Map<String, String> place =
                 NodeLabels.without(
-                        NodeLabels.with(
-                                old.spec().textMap("Labels"), NodeLabels.REPLACES, old.hostname()),
+                        NodeLabels.with(old.labels(), NodeLabels.REPLACES, old.hostname()),
                         NodeLabels.OF_OPERATIONS);
         RollingOperation.Step promote =
                 _ -> {
@@ -178,7 +177,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
                         _ -> nodes.changeLabels(next.name(), present -> merged(place, present)),
                         promote.onlyIf(old.manager()),
                         new MachineSteps(clusterContext, progress)
-                                .done("is a " + old.role(), _ -> true),
+                                .done("is a " + old.roleText(), _ -> true),
                         _ -> {
                             progress.state(old.hostname(), "moving its tasks");
                             new VolumeMover(clusterContext, () -> new StageProgress(progress))
@@ -211,8 +210,7 @@ public record NodeReplacement(ClusterContext clusterContext, Progress progress) 
         boolean replaces =
                 nodes.list().stream()
                         .filter(node -> node.hostname().equals(next.name()))
-                        .anyMatch(node ->
-                                old.equals(node.spec().textMap("Labels").get(NodeLabels.REPLACES)));
+                        .anyMatch(node -> old.equals(node.labels().get(NodeLabels.REPLACES)));
         if (replaces) { // else the old machine may be in another cluster by now
             leave(apis, old);
             nodes.changeLabels(next.name(), labels -> inPlace(labels, old));

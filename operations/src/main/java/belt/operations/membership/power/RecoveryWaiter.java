@@ -1,12 +1,13 @@
 package belt.operations.membership.power;
 
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
 import belt.core.Outcome;
 import belt.core.RandomId;
+import belt.model.NodeSpec;
+import belt.model.Reachability;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
@@ -108,14 +109,14 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
     /// replace their tasks if the start is slow.
     Map<String, BeltException> keepingTasks(List<Machine> machines) throws InterruptedException {
         String restart = RandomId.next();
-        label(machines, spec -> spec.put(restart, "Labels", NodeLabels.RESTARTING));
+        label(machines, spec -> spec.withLabel(NodeLabels.RESTARTING, restart));
         Map<String, BeltException> failed = asMembers(machines);
-        label(machines, spec -> spec.remove("Labels", NodeLabels.RESTARTING));
+        label(machines, spec -> spec.withoutLabel(NodeLabels.RESTARTING));
         return failed;
     }
 
     /// The update continues without the label, which also expires by itself.
-    private void label(List<Machine> machines, UnaryOperator<JsonObject> edit)
+    private void label(List<Machine> machines, UnaryOperator<NodeSpec> edit)
             throws InterruptedException {
         if (machines.isEmpty()) {
             return;
@@ -157,7 +158,8 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
         try {
             for (NodeSummary node : apis.manager().client().nodes().list()) {
                 NodeSummary.Standing standing = node.standing();
-                boolean back = standing == null || standing.reachability().equals("reachable");
+                boolean back =
+                        standing == null || standing.reachability() == Reachability.REACHABLE;
                 if (node.ready() && back) {
                     ready.add(node.hostname());
                 }
@@ -171,7 +173,7 @@ public record RecoveryWaiter(ClusterContext clusterContext, Progress progress, D
     private static Set<String> locked(Apis apis, List<Machine> machines)
             throws InterruptedException {
         return apis.answering(machines).stream()
-                .filter(each -> each.membership().equals("locked"))
+                .filter(each -> each.standing().locked())
                 .map(each -> each.machine().name())
                 .collect(Collectors.toSet());
     }

@@ -2,6 +2,7 @@ package belt.operations.membership.upgrade;
 
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.Role;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Managers;
 import belt.operations.applications.relocation.Forecast;
@@ -133,7 +134,7 @@ public record ManagerUpgradePlan(
 
     /// Whether an earlier upgrade of it did not end.
     static boolean isMarked(NodeSummary node) {
-        return node.spec().textMap("Labels").containsKey(NodeLabels.UPGRADING);
+        return node.labels().containsKey(NodeLabels.UPGRADING);
     }
 
     private static void requireManagers(List<Machine> machines, Set<String> managers) {
@@ -208,7 +209,7 @@ public record ManagerUpgradePlan(
     public static String resumeCommand(List<NodeSummary> nodes) {
         String plain = "belt manager upgrade";
         return nodes.stream()
-                .map(node -> node.spec().textMap("Labels").getOrDefault(NodeLabels.UPGRADING, ""))
+                .map(node -> node.labels().getOrDefault(NodeLabels.UPGRADING, ""))
                 .filter(command -> command.startsWith(plain) || command.startsWith("belt upgrade"))
                 .findFirst()
                 .orElseGet(() -> plain + " " + String.join(" ", interrupted(nodes)));
@@ -239,10 +240,10 @@ public record ManagerUpgradePlan(
             if (step.change() != null && step.change().down()) {
                 forecast.drain(List.of(node));
             } else if (step.changesMachine()) {
-                forecast.change(node, node.spec().put("worker", "Role"));
+                forecast.change(node, node.spec().withRole(Role.WORKER));
             }
             forecast.settle();
-            forecast.change(node, node.spec().put("manager", "Role"));
+            forecast.change(node, node.spec().withRole(Role.MANAGER));
         }
         return forecast.result();
     }

@@ -3,6 +3,7 @@ package belt.operations.membership.upgrade;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
 import belt.core.Deadline;
+import belt.model.Role;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.Managers;
@@ -138,7 +139,7 @@ record MemberSteps(ClusterContext clusterContext, Progress progress) {
 
     private boolean mayBeWorker(NodeSummary node) throws InterruptedException {
         try {
-            return current(node).role().equals("worker");
+            return current(node).role() == Role.WORKER;
         } catch (BeltException _) {
             return true;
         }
@@ -181,8 +182,7 @@ record MemberSteps(ClusterContext clusterContext, Progress progress) {
     private boolean isReachable(NodeSummary node) throws InterruptedException {
         try {
             NodeSummary now = current(node);
-            NodeSummary.Standing standing = now.standing();
-            return now.ready() && standing != null && standing.reachability().equals("reachable");
+            return now.ready() && now.reachable();
         } catch (BeltException.Unreachable _) { // a new leader is being elected
             return false;
         }

@@ -67,7 +67,7 @@ public record NodeUpgradePlan(List<Step> steps, List<String> current) {
 
         /// Whether an earlier upgrade did not see its beltd come back.
         private boolean restarting() {
-            return node.spec().textMap("Labels").containsKey(NodeLabels.RESTARTING);
+            return node.labels().containsKey(NodeLabels.RESTARTING);
         }
 
         private boolean isNeeded() {

@@ -2,7 +2,9 @@ package belt.operations.up.autoscale;
 
 import belt.client.ClusterClient;
 import belt.client.NodeSummary;
+import belt.model.NodeState;
 import belt.model.NodeVolumes;
+import belt.model.Role;
 import belt.operations.applications.relocation.Room;
 import belt.operations.workspace.cluster.MachineLabels;
 import belt.provider.Machine;
@@ -29,7 +31,7 @@ final class DataGuard {
     }
 
     static boolean isDown(NodeSummary node) {
-        return node.state().equals("down") || node.state().equals("disconnected");
+        return node.state() == NodeState.DOWN || node.state() == NodeState.DISCONNECTED;
     }
 
     boolean hasReport(NodeSummary node) {
@@ -50,7 +52,7 @@ final class DataGuard {
     ///
     /// @param machine null if it no longer exists, or is not belt's to delete
     Optional<String> findReason(NodeSummary node, @Nullable Machine machine) {
-        if (node.role().equals("manager")) {
+        if (node.role() == Role.MANAGER) {
             return Optional.of(Member.MANAGER);
         }
         NodeVolumes report = held.get(node.id());
@@ -78,6 +80,6 @@ final class DataGuard {
     /// A node describes its resources at the latest when it first connects, and gets no task before that.
     private static boolean neverRanAnything(NodeSummary node, Machine machine) {
         return machine.labels().containsKey(MachineLabels.AUTOSCALED)
-                && node.document().number("Description", "Resources", "MemoryBytes") == 0;
+                && node.description().resources().memoryBytes() == 0;
     }
 }

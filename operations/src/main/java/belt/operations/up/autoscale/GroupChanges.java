@@ -2,12 +2,13 @@ package belt.operations.up.autoscale;
 
 import belt.client.ClaimSummary;
 import belt.client.ClusterClient;
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.client.ServiceSummary;
 import belt.core.BeltException;
 import belt.core.Fanout;
 import belt.core.Outcome;
+import belt.model.Availability;
+import belt.model.NodeSpec;
 import belt.operations.Progress;
 import belt.operations.access.api.Apis;
 import belt.operations.access.api.MachineNodes;
@@ -119,7 +120,7 @@ final class GroupChanges {
         return names.stream().flatMap(name -> Stream.ofNullable(all.get(name))).toList();
     }
 
-    private void change(List<NodeSummary> nodes, UnaryOperator<JsonObject> change)
+    private void change(List<NodeSummary> nodes, UnaryOperator<NodeSpec> change)
             throws InterruptedException {
         ClusterClient manager = apis.manager().client();
         each(nodes, node -> manager.nodes().change(node.id(), change));
@@ -160,10 +161,8 @@ final class GroupChanges {
         change(
                 nodes(names),
                 spec ->
-                        spec.put(
-                                AppliedNode.merge(
-                                        spec.textMap("Labels"), group.machines().labels()),
-                                "Labels"));
+                        spec.withLabels(
+                                AppliedNode.merge(spec.labels(), group.machines().labels())));
     }
 
     private void add(Group group, List<String> wanted) throws InterruptedException {
@@ -320,7 +319,9 @@ final class GroupChanges {
     private List<String> mark(List<String> names, String why) throws InterruptedException {
         change(
                 nodes(names),
-                spec -> spec.put(why, "Labels", NodeLabels.RETIRING).put("pause", "Availability"));
+                spec ->
+                        spec.withLabel(NodeLabels.RETIRING, why)
+                                .withAvailability(Availability.PAUSE));
         return names;
     }
 
@@ -401,7 +402,9 @@ final class GroupChanges {
         return nodes.stream()
                 .filter(node ->
                         !node.ready()
-                                || !node.spec().text("Labels", NodeLabels.RETIRING).equals(DEAD))
+                                || !node.labels()
+                                        .getOrDefault(NodeLabels.RETIRING, "")
+                                        .equals(DEAD))
                 .filter(node -> guard.findReason(node, existing.get(node.hostname())).isEmpty())
                 .toList();
     }
@@ -410,8 +413,8 @@ final class GroupChanges {
         change(
                 nodes,
                 spec ->
-                        spec.remove("Labels", NodeLabels.RETIRING)
-                                .remove("Labels", NodeLabels.EVACUATED)
-                                .put("active", "Availability"));
+                        spec.withoutLabel(NodeLabels.RETIRING)
+                                .withoutLabel(NodeLabels.EVACUATED)
+                                .withAvailability(Availability.ACTIVE));
     }
 }

@@ -5,6 +5,8 @@ import belt.client.NodeSummary;
 import belt.client.ServiceField;
 import belt.client.ServiceSummary;
 import belt.core.Sha256;
+import belt.model.Availability;
+import belt.model.NodeState;
 import belt.operations.access.api.MachineNodes;
 import belt.operations.applications.group.GroupStatus;
 import belt.operations.applications.relocation.Room;
@@ -181,7 +183,7 @@ final class GroupSurvey {
                 groups,
                 nodes.size(),
                 down.stream().map(NodeSummary::hostname).toList(),
-                nodes.values().stream().noneMatch(node -> node.state().equals("unknown")),
+                nodes.values().stream().noneMatch(node -> node.state() == NodeState.UNKNOWN),
                 status.at(now).replaced().size());
     }
 
@@ -201,7 +203,7 @@ final class GroupSurvey {
     }
 
     private static Map<String, String> labels(NodeSummary node) {
-        return node.spec().textMap("Labels");
+        return node.labels();
     }
 
     private static boolean isInOperation(NodeSummary node) {
@@ -210,14 +212,14 @@ final class GroupSurvey {
 
     private static boolean serves(NodeSummary node) {
         return node.ready()
-                && node.availability().equals("active")
+                && node.availability() == Availability.ACTIVE
                 && !isInOperation(node)
                 && !labels(node).containsKey(NodeLabels.RETIRING);
     }
 
     private static boolean isLost(NodeSummary node) {
         return DataGuard.isDown(node)
-                && node.availability().equals("active")
+                && node.availability() == Availability.ACTIVE
                 && !isInOperation(node)
                 && !labels(node).containsKey(NodeLabels.RETIRING);
     }
@@ -383,7 +385,7 @@ final class GroupSurvey {
             if (isInOperation(node)) {
                 return Member.State.SERVING;
             }
-            if (!node.availability().equals("active")) {
+            if (node.availability() != Availability.ACTIVE) {
                 return Member.State.SET_ASIDE;
             }
             if (lasts(downSince, node.id(), rules.down())

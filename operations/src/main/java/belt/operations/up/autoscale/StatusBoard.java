@@ -12,6 +12,7 @@ import belt.operations.workspace.cluster.ClusterContext;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +47,7 @@ final class StatusBoard {
             write(Map.of());
         }
         Map<String, String> labels =
-                Apis.of(context).manager().client().cluster().inspect().textMap("Spec", "Labels");
+                Apis.of(context).manager().client().cluster().inspect().labels();
         status = GroupStatus.in(labels);
         String text = labels.getOrDefault(GroupLabels.RULES, "");
         if (!text.equals(rulesText)) {
@@ -228,12 +229,14 @@ final class StatusBoard {
                 .client()
                 .cluster()
                 .change(spec -> {
-                    GroupStatus stored = GroupStatus.in(spec.textMap("Labels"));
+                    GroupStatus stored = GroupStatus.in(spec.labels());
                     for (UnaryOperator<GroupStatus> change : unwritten) {
                         stored = change.apply(stored);
                     }
-                    labels.forEach((name, value) -> spec.put(value, "Labels", name));
-                    return spec.put(stored.at(now()).text(), "Labels", GroupLabels.STATUS);
+                    var all = new HashMap<>(spec.labels());
+                    all.putAll(labels);
+                    return spec.withLabels(all)
+                            .withLabel(GroupLabels.STATUS, stored.at(now()).text());
                 });
         unwritten.clear();
     }

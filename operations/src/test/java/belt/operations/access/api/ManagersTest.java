@@ -2,9 +2,11 @@ package belt.operations.access.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
+import belt.model.Reachability;
+import belt.operations.Summaries;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -96,21 +98,14 @@ public class ManagersTest {
     }
 
     public static NodeSummary manager(String name, boolean leader, String reachability) {
-        return node(name, new NodeSummary.Standing(leader, reachability));
+        return node(
+                name,
+                new NodeSummary.Standing(
+                        leader, Reachability.valueOf(reachability.toUpperCase(Locale.ROOT))));
     }
 
     private static NodeSummary node(
             String name, NodeSummary.@org.jspecify.annotations.Nullable Standing standing) {
-        return new NodeSummary(
-                name,
-                1,
-                name,
-                standing == null ? "worker" : "manager",
-                "active",
-                "ready",
-                "10.0.0.1",
-                "28",
-                standing,
-                JsonObject.empty());
+        return Summaries.node(name).standing(standing).build();
     }
 }

@@ -6,8 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.Availability;
+import belt.model.NodeDescription;
+import belt.model.NodeState;
+import belt.operations.Summaries;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,27 +21,14 @@ class BuildersTest {
     @TempDir private Path folder;
 
     private static NodeSummary node(String name, String machine, boolean current) {
-        var document =
-                JsonObject.empty()
-                        .put(machine, "Description", "Platform", "Architecture")
-                        .put(current, "Description", "BeltImages")
-                        .put(
-                                name.contains("builder") ? "true" : "",
-                                "Spec",
-                                "Labels",
-                                Builders.LABEL);
-        boolean manager = name.startsWith("manager");
-        return new NodeSummary(
-                name,
-                1,
-                name,
-                manager ? "manager" : "worker",
-                name.contains("drained") ? "drain" : "active",
-                name.contains("down") ? "down" : "ready",
-                "10.0.0.1",
-                "20.10.24",
-                manager ? new NodeSummary.Standing(true, "reachable") : null,
-                document);
+        return Summaries.node(name)
+                .architecture(machine)
+                .features(current ? List.of(NodeDescription.IMAGES) : List.of())
+                .labels(Map.of(Builders.LABEL, name.contains("builder") ? "true" : ""))
+                .manager(name.startsWith("manager"))
+                .availability(name.contains("drained") ? Availability.DRAIN : Availability.ACTIVE)
+                .state(name.contains("down") ? NodeState.DOWN : NodeState.READY)
+                .build();
     }
 
     private BuildSource source(String... platforms) {

@@ -3,6 +3,8 @@ package belt.operations.applications.relocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import belt.client.JsonObject;
+import belt.spec.json.Fields;
+import belt.spec.json.TaskSpecJson;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -21,7 +23,12 @@ class LocalMountTest {
     }
 
     private static List<LocalMount> local(JsonObject... mounts) {
-        return LocalMount.in(JsonObject.empty().put(List.of(mounts), "ContainerSpec", "Mounts"));
+        return LocalMount.in(
+                TaskSpecJson.read(
+                        Fields.ofResponse(
+                                JsonObject.empty()
+                                        .put(List.of(mounts), "ContainerSpec", "Mounts")
+                                        .members())));
     }
 
     @Test

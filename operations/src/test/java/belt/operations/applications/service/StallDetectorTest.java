@@ -2,8 +2,8 @@ package belt.operations.applications.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.client.JsonObject;
 import belt.client.TaskSummary;
+import belt.operations.Summaries;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,18 +19,15 @@ class StallDetectorTest {
     private int second;
 
     private void task(int slot, String state, String desired, String error) {
-        var created =
-                JsonObject.empty().put(START.plusSeconds(tasks.size()).toString(), "CreatedAt");
         tasks.add(
-                new TaskSummary(
+                Summaries.task(
                         "task" + tasks.size(),
-                        "s",
                         slot,
-                        "node" + slot,
-                        "hello",
+                        START.plusSeconds(tasks.size()),
                         desired,
-                        new TaskSummary.State(state, START, "", error),
-                        created));
+                        state,
+                        START,
+                        error));
     }
 
     private String look() {

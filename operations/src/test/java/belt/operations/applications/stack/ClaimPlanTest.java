@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import belt.client.ClaimSummary;
 import belt.client.JsonObject;
-import belt.client.NodeSummary;
+import belt.operations.Summaries;
 import belt.operations.applications.compose.ComposeReader;
 import belt.operations.applications.compose.SilentEnvironment;
 import belt.operations.applications.relocation.PlannedNode;
@@ -136,18 +136,7 @@ class ClaimPlanTest {
 
     @Test
     void anOldManagerGetsNoClaims() {
-        var old =
-                new NodeSummary(
-                        "id",
-                        1,
-                        "n1",
-                        "manager",
-                        "active",
-                        "ready",
-                        "",
-                        "",
-                        new NodeSummary.Standing(true, "reachable"),
-                        JsonObject.empty());
+        var old = Summaries.node("n1").id("id").manager(true).build();
         assertThat(
                         plan(
                                         "a: {DATA}",

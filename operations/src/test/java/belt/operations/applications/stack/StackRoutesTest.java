@@ -2,26 +2,18 @@ package belt.operations.applications.stack;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
+import belt.model.NodeDescription;
+import belt.operations.Summaries;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StackRoutesTest {
     private static NodeSummary node(String name, boolean manager, boolean routes) {
-        return new NodeSummary(
-                name,
-                1,
-                name,
-                "",
-                "active",
-                "ready",
-                "10.0.0.1",
-                "",
-                manager ? new NodeSummary.Standing(false, "reachable") : null,
-                routes
-                        ? JsonObject.empty().put(true, "Description", "BeltRoutes")
-                        : JsonObject.empty());
+        return Summaries.node(name)
+                .manager(manager)
+                .features(routes ? List.of(NodeDescription.HTTPS) : List.of())
+                .build();
     }
 
     @Test

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import belt.client.BackupSummary;
 import belt.client.JsonObject;
 import belt.client.ServiceSummary;
-import belt.client.TaskSummary;
 import belt.model.VolumeIdentity;
 import belt.model.backup.BackupSettings;
 import belt.model.schedule.Schedule;
+import belt.operations.Summaries;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -59,16 +59,7 @@ class BackupHealthTest {
                                 Optional.empty(),
                                 false,
                                 "")),
-                List.of(
-                        new TaskSummary(
-                                "t",
-                                "s",
-                                0,
-                                "n",
-                                "",
-                                "complete",
-                                new TaskSummary.State(state, now, "", error),
-                                JsonObject.empty())),
+                List.of(Summaries.task("t", 0, Instant.EPOCH, "complete", state, now, error)),
                 now);
     }
 

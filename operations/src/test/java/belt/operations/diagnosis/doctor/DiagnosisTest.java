@@ -2,15 +2,17 @@ package belt.operations.diagnosis.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import belt.client.JsonObject;
 import belt.client.NetworkFacts.Address;
 import belt.client.NetworkFacts.Difference;
 import belt.client.NetworkFacts.Overlap;
 import belt.client.NetworkFacts.Usage;
 import belt.client.NodeSummary;
+import belt.model.Reachability;
+import belt.operations.Summaries;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -376,17 +378,13 @@ class DiagnosisTest {
     }
 
     private static NodeSummary manager(String name, String reachability) {
-        return new NodeSummary(
-                "id-" + name,
-                1,
-                name,
-                "manager",
-                "active",
-                "ready",
-                "",
-                "",
-                new NodeSummary.Standing(false, reachability),
-                JsonObject.empty());
+        return Summaries.node(name)
+                .id("id-" + name)
+                .address("")
+                .standing(
+                        new NodeSummary.Standing(
+                                false, Reachability.valueOf(reachability.toUpperCase(Locale.ROOT))))
+                .build();
     }
 
     @Test

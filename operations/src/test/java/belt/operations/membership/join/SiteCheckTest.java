@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import belt.client.JsonObject;
 import belt.client.NodeSummary;
 import belt.core.BeltException;
+import belt.model.NodeDescription;
+import belt.operations.Summaries;
 import belt.operations.access.api.ManagerPlace;
 import belt.operations.membership.join.SiteCheck.Part;
 import belt.provider.Site;
@@ -101,22 +102,21 @@ class SiteCheckTest {
                         "m1 of site a at 203.0.113.1:2377/tcp, m2 of site b at 203.0.113.2:2377/tcp");
     }
 
-    private static NodeSummary node(String name, JsonObject document) {
-        var standing = name.startsWith("m") ? new NodeSummary.Standing(false, "reachable") : null;
-        return new NodeSummary(
-                name, 1, name, "", "active", "ready", "10.0.0.1", "", standing, document);
+    private static NodeSummary node(String name, String... features) {
+        return Summaries.node(name)
+                .manager(name.startsWith("m"))
+                .features(List.of(features))
+                .build();
     }
 
     @Test
     void refusesNodesThatKnowNothingOfSites() {
-        NodeSummary recent = node("m1", JsonObject.empty().put(1500L, "Description", "BeltMTU"));
+        NodeSummary recent = node("m1", NodeDescription.SITES);
         assertThatCode(() -> SiteCheck.requireNewNodes(List.of(recent))).doesNotThrowAnyException();
-        NodeSummary worker = node("w1", JsonObject.empty());
+        NodeSummary worker = node("w1");
         assertThatThrownBy(() -> SiteCheck.requireNewNodes(List.of(recent, worker)))
                 .hasMessageStartingWith("the worker w1 runs");
-        assertThatThrownBy(() ->
-                        SiteCheck.requireNewNodes(
-                                List.of(recent, worker, node("m2", JsonObject.empty()))))
+        assertThatThrownBy(() -> SiteCheck.requireNewNodes(List.of(recent, worker, node("m2"))))
                 .hasMessageStartingWith("the manager m2 runs a beltd that knows nothing of sites");
     }
 }
